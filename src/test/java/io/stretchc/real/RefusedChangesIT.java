@@ -1,20 +1,18 @@
 package io.stretchc.real;
 
+import static io.stretchc.real.RefusedDeployment.region;
+import static io.stretchc.real.RefusedDeployment.routePort;
+import static io.stretchc.real.RefusedDeployment.server;
+import static io.stretchc.real.RefusedDeployment.servers;
+import static io.stretchc.real.RefusedDeployment.topology;
+import static io.stretchc.real.RefusedDeployment.topologyOfSites;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.application.session.ExitCode;
-import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,20 +21,14 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A destructive or staged change is refused, and the way out that the refusal names keeps messages and positions. */
+/** A change is refused, and the stages that the refusal names keep messages and positions where they are. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class RefusedChangesIT {
-    private static final String VERSION = "2.15.4";
-    private static final int CLIENT_PORT = 26000 + 100 * Integer.getInteger("fork.number", 0);
-    private static final int ROUTE_PORT = CLIENT_PORT + 20;
-    private static final int NEW_ROUTE_PORT = CLIENT_PORT + 40;
-    private static final List<String> STREAMS = List.of("R1", "R3");
-    private static final int MESSAGES = 5;
-    private static final String PREVIOUS = "old.yaml";
+    private static final String PLAIN = topology(servers(1, 2, 3), "APP");
     private static final String OLD_KEY = "key: { env: OLD_KEY }";
-    private static final String ACCOUNT =
-            "  - { name: %s, users: [{ user: %s, password: { env: NATS_APP_PASSWORD } }] }\n";
+    private static final String NEW_KEY = "key: { env: NEW_KEY }";
+    private static final String ROUTE_USER = "authorization: { user: route, password: { env: OLD_KEY } }";
 
     @TempDir
     private Path home = Path.of("");
@@ -48,210 +40,235 @@ final class RefusedChangesIT {
 
     @Test
     @Tag("long")
-    @Tag("effects")
+    @Tag("refusals")
     void theEncryptionKeyIsRotatedByReplacingTheServers() throws IOException {
-        Operator operator = deploy(topology(servers(OLD_KEY), "APP"));
-
-        assertRefused(
-                operator,
-                topology(servers("key: { env: NEW_KEY }, prev_key: { env: OLD_KEY }"), "APP"),
-                "Replace the servers");
-        String rotated = topology(servers(OLD_KEY), "APP");
+        String rotated = PLAIN;
         for (int n = 1; n <= 3; n++) {
-            rotated = rotated.replace(server(n, OLD_KEY), server(n + 3, "key: { env: NEW_KEY }"));
-            change(operator, rotated);
+            rotated = rotated.replace(server(n), encrypted(n, OLD_KEY));
+        }
+        RefusedDeployment cluster = RefusedDeployment.start(home, rotated);
+
+        cluster.assertRefused(rotated.replace(OLD_KEY, NEW_KEY + ", prev_" + OLD_KEY), "Replace the servers");
+        for (int n = 1; n <= 3; n++) {
+            rotated = rotated.replace(encrypted(n, OLD_KEY), encrypted(n + 3, NEW_KEY));
+            cluster.change(rotated);
         }
 
         assertThat(TestProcesses.findUnder(home)).hasSize(3);
-        assertDataIsKept(4, "app");
+        cluster.assertClientsContinue(4, "app");
     }
 
     @Test
     @Tag("slow")
     void allRouteAddressesChangeInTwoPlans() throws IOException {
-        String old = topology(servers(""), "APP");
-        String allButOne = withNewRoutePort(withNewRoutePort(old, 1), 2);
-        Operator operator = deploy(old);
+        String allButOne = withNewRoutePort(withNewRoutePort(PLAIN, 1), 2);
+        RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
 
-        assertRefused(operator, withNewRoutePort(allButOne, 3), "keep the old address of one server");
-        assertRefused(operator, topology(replacements(), "APP"), "move the servers one at a time");
-        change(operator, allButOne);
-        change(operator, withNewRoutePort(allButOne, 3));
+        cluster.assertRefused(withNewRoutePort(allButOne, 3), "keep the old address of one server");
+        cluster.assertRefused(topology(servers(4, 5, 6), "APP"), "move the servers one at a time");
+        cluster.change(allButOne);
+        cluster.change(withNewRoutePort(allButOne, 3));
 
-        assertDataIsKept(1, "app");
-        operator.assertNoChanges();
+        cluster.assertClientsContinue(1, "app");
+        cluster.assertNoChanges();
     }
 
     @Test
     @Tag("long")
-    @Tag("effects")
+    @Tag("refusals")
     void routeCredentialsChangeInTwoPlans() throws IOException {
-        String open = topology(servers(""), "APP");
-        String closed = open.replace(
-                "name: C,", "name: C, routes: { authorization: { user: route, password: { env: OLD_KEY } } },");
-        Operator operator = deploy(closed);
+        String closed = withRoutes(ROUTE_USER);
+        RefusedDeployment cluster = RefusedDeployment.start(home, closed);
 
-        assertRefused(operator, closed.replace("OLD_KEY", "NEW_KEY"), "first remove `authorization`");
-        change(operator, open);
-        change(operator, closed.replace("OLD_KEY", "NEW_KEY"));
+        cluster.assertRefused(closed.replace("OLD_KEY", "NEW_KEY"), "first remove `authorization`");
+        cluster.change(PLAIN);
+        cluster.change(closed.replace("OLD_KEY", "NEW_KEY"));
 
-        assertDataIsKept(1, "app");
+        cluster.assertClientsContinue(1, "app");
     }
 
     @Test
     @Tag("long")
-    @Tag("effects")
-    void theStreamsOfTheGlobalAccountMoveToANewOne() throws Exception {
-        assumeTrue(NatsCli.find().isPresent(), "no nats CLI on PATH, and STRETCHC_NATS_CLI names none");
-        String global = topology(servers(""), "$G");
-        String both = global + ACCOUNT.formatted("SHOP", "shop");
-        Operator operator = deploy(global);
+    @Tag("refusals")
+    void seedRoutesGetCredentialsByWayOfAFullMesh() throws IOException {
+        String seeds = "mode: seeds, seeds_per_site: 2";
+        RefusedDeployment cluster = RefusedDeployment.start(home, withRoutes(seeds));
 
-        assertRefused(operator, both, "nats stream restore");
-        for (String stream : STREAMS) {
-            nats("app", "backup", stream, stream);
-            nats("app", "rm", "--force", stream);
+        cluster.assertRefused(withRoutes(seeds + ", " + ROUTE_USER), "Apply `routes.mode: full_mesh` first");
+        cluster.change(withRoutes("mode: full_mesh"));
+        cluster.change(withRoutes("mode: full_mesh, " + ROUTE_USER));
+        cluster.change(withRoutes(seeds + ", " + ROUTE_USER));
+
+        cluster.assertClientsContinue(1, "app");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("refusals")
+    void routesGetTlsOnItsOwnAndANewAuthorityInThreePlans() throws Exception {
+        String restarting = PLAIN.replace("defaults: {", "defaults: { extra: { max_subscriptions: 50000 },");
+        createAuthorities();
+        RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
+
+        cluster.assertRefused(restarting + tls("cluster", "old", "old"), "Apply the change of `tls` on its own first");
+        cluster.change(PLAIN + tls("cluster", "old", "old"));
+        cluster.change(restarting + tls("cluster", "old", "old"));
+        replaceAuthority(cluster, restarting, "cluster");
+
+        cluster.assertClientsContinue(1, "app");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("refusals")
+    void gatewaysGetTlsInAnOutageAndANewAuthorityInThreePlans() throws Exception {
+        String world = topologyOfSites(region("EAST", 1, 2, 3) + ", " + region("WEST", 4), "APP");
+        createAuthorities();
+        RefusedDeployment cluster = RefusedDeployment.start(home, world);
+
+        cluster.assertRefused(world + tls("gateway", "old", "old"), "stop all servers, and start them");
+        cluster.stopAll();
+        cluster.compile(world + tls("gateway", "old", "old"));
+        cluster.startByHand("C", 1, 2, 3, 4);
+        replaceAuthority(cluster, world, "gateway");
+
+        cluster.assertClientsContinue(4, "app");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("refusals")
+    void aChangeWithoutStagesIsMadeInAnOutage() throws IOException {
+        String owner = PLAIN.replace("name: APP,", "name: APP, extra: { jetstream: { cluster_traffic: owner } },");
+        RefusedDeployment cluster = RefusedDeployment.start(home, owner.replace("owner", "system"));
+
+        cluster.assertRefused(owner, "stop all servers, and start them");
+        cluster.stopAll();
+        cluster.compile(owner);
+        cluster.startByHand("C", 1, 2, 3);
+
+        cluster.assertNoChanges();
+        cluster.assertClientsContinue(1, "app");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("refusals")
+    void storesAreMovedByHandOrRefilledFromThreeReplicas() throws IOException {
+        String moved = PLAIN.replace("./stores/", "./moved/");
+        String refilled = PLAIN.replace("./stores/", "./refilled/");
+        RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
+
+        cluster.assertRefused(moved, "stop it, move the directory, and start it");
+        cluster.compile(moved);
+        Path stores = Files.createDirectory(cluster.file("moved"));
+        for (int n = 1; n <= 3; n++) {
+            cluster.stop(n);
+            Files.move(cluster.file("stores/n" + n), stores.resolve("n" + n));
+            cluster.startByHand("C", n);
         }
-        change(operator, both);
-        for (String stream : STREAMS) {
-            nats("shop", "restore", stream);
+        cluster.assertRefused(refilled, "scale it to three replicas");
+        String scaled = "streams: [{ name: R1, account: APP, subjects: [R1], replicas: 3 }]\n";
+        cluster.change(moved + scaled);
+        cluster.change(refilled + scaled);
+
+        cluster.assertClientsContinue(1, "app");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("refusals")
+    void aServerLeavesAndReturnsWithoutJetStream() throws IOException {
+        String tagged = server(4).replace("ports:", "tags: [first], ports:");
+        String routing = topology(servers(1, 2, 3, 4), "APP").replace("name: n4,", "name: n4, jetstream: false,");
+        String placed = """
+                placements: [{ name: first, tags: [first] }]
+                streams: [{ name: R1, account: APP, subjects: [R1], replicas: 1, placement: first }]
+                """;
+        RefusedDeployment cluster =
+                RefusedDeployment.start(home, topology(servers(1, 2, 3) + ", " + tagged, "APP") + placed);
+
+        cluster.assertRefused(routing, "remove the servers from the topology");
+        String unplaced = "streams: [{ name: R1, account: APP, subjects: [R1], replicas: 1 }]\n";
+        cluster.change(PLAIN + unplaced);
+        cluster.change(routing + unplaced);
+
+        cluster.assertClientsContinue(4, "app");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("refusals")
+    void aLimitIsLoweredAfterMessagesAreDeleted() throws IOException {
+        String lowered = PLAIN.replace("max_file_store: 1GB", "max_file_store: 2MB");
+        RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
+        cluster.request("$JS.API.STREAM.CREATE.BULK", "{\"name\":\"BULK\",\"num_replicas\":3}");
+        for (int i = 0; i < 5; i++) {
+            cluster.request("BULK", "m".repeat(600_000));
         }
-        operator.planAndApply("--restart");
 
-        assertDataIsKept(1, "shop");
+        cluster.assertRefused(lowered, "delete messages first");
+        cluster.request("$JS.API.STREAM.PURGE.BULK", "");
+        cluster.change(lowered);
+
+        cluster.assertClientsContinue(1, "app");
     }
 
-    private void nats(String user, String... arguments) throws IOException, InterruptedException {
-        String url = "nats://%s:%s@127.0.0.1:%s".formatted(user, Operator.APP_PASSWORD, CLIENT_PORT + 1);
-        new NatsCli(NatsCli.find().orElseThrow(), home)
-                .run(Lists.concat(List.of("--server", url, "stream"), List.of(arguments))
-                        .toArray(String[]::new));
+    @Test
+    @Tag("long")
+    @Tag("refusals")
+    void aClusterOfASuperClusterIsRenamedByAddingAnother() throws IOException {
+        String east = region("EAST", 1, 2, 3) + ", ";
+        String placed = """
+                placements: [{ name: away, cluster: %s }]
+                streams: [{ name: R1, account: APP, subjects: [R1], replicas: 1, placement: away }]
+                """;
+        RefusedDeployment cluster = RefusedDeployment.start(
+                home, topologyOfSites(east + region("WEST", 4), "APP") + placed.formatted("WEST"));
+
+        cluster.assertRefused(
+                topologyOfSites(east + region("SOUTH", 4), "APP") + placed.formatted("SOUTH"),
+                "add servers with new names, change the placements, and then remove the old servers");
+        cluster.change(topologyOfSites(east + region("WEST", 4) + ", " + region("SOUTH", 5), "APP")
+                + placed.formatted("SOUTH"));
+        cluster.change(topologyOfSites(east + region("SOUTH", 5), "APP") + placed.formatted("SOUTH"));
+
+        cluster.assertClientsContinue(5, "app");
     }
 
-    private static String topology(String servers, String account) {
-        return """
-                format: 1
-                cluster: { name: C, server_version: %s }
-                lifecycle: { kind: process }
-                defaults: { host: 127.0.0.1, listen: 127.0.0.1, store_dir: "./stores/{server}", limits: { max_file_store: 1GB } }
-                sites: [{ name: main, servers: [%s] }]
-                accounts:
-                  - { name: SYS, system: true, users: [{ user: admin, password: { env: NATS_ADMIN_PASSWORD } }] }
-                """.formatted(VERSION, servers) + ACCOUNT.formatted(account, "app");
+    /** The final restart shows that new connections work too: a reload keeps the open ones. */
+    private void replaceAuthority(RefusedDeployment cluster, String topology, String link) throws IOException {
+        cluster.assertRefused(topology + tls(link, "new", "new"), "a `ca_file` with both CAs");
+        cluster.change(topology + tls(link, "old", "both"));
+        cluster.change(topology + tls(link, "new", "both"));
+        cluster.change(topology + tls(link, "new", "new"));
+        cluster.planAndApply("--restart");
     }
 
-    private static String servers(String jetstream) {
-        return IntStream.rangeClosed(1, 3).mapToObj(n -> server(n, jetstream)).collect(Collectors.joining(", "));
+    private void createAuthorities() throws IOException, InterruptedException {
+        var both = new StringBuilder();
+        for (String name : List.of("old", "new")) {
+            Certificates.createAuthority(home.resolve(name)).issue("server");
+            both.append(Files.readString(home.resolve(name).resolve("ca.crt")));
+        }
+        Files.writeString(Files.createDirectory(home.resolve("both")).resolve("ca.crt"), both);
     }
 
-    private static String replacements() {
-        return IntStream.rangeClosed(4, 6).mapToObj(n -> server(n, "")).collect(Collectors.joining(", "));
+    private String tls(String link, String issuer, String trusted) {
+        Path issued = home.resolve(issuer);
+        return "tls: { %s: { cert_file: %s/server.crt, key_file: %s/server.key, ca_file: %s/ca.crt } }\n"
+                .formatted(link, issued, issued, home.resolve(trusted));
     }
 
-    private static String server(int n, String jetstream) {
-        return "{ name: n%s, ports: { client: %s, cluster: %s }, extra: { jetstream: { %s } } }"
-                .formatted(n, CLIENT_PORT + n, ROUTE_PORT + n, jetstream);
+    private static String encrypted(int n, String key) {
+        return server(n).replace("ports:", "extra: { jetstream: { %s } }, ports:".formatted(key));
+    }
+
+    private static String withRoutes(String routes) {
+        return PLAIN.replace("name: C,", "name: C, routes: { %s },".formatted(routes));
     }
 
     private static String withNewRoutePort(String topology, int server) {
-        return topology.replace("cluster: " + (ROUTE_PORT + server), "cluster: " + (NEW_ROUTE_PORT + server));
-    }
-
-    /** Starts a cluster whose streams have messages, of which a consumer has acknowledged the first. */
-    private Operator deploy(String topology) throws IOException {
-        var operator = new LocalOperator(home.resolve("operator"));
-        write(operator, topology);
-        operator.planAndApply();
-        try (ProbeClient client = connect(1, "app")) {
-            for (String stream : STREAMS) {
-                String config = "{\"name\":\"%s\",\"num_replicas\":%s}".formatted(stream, stream.substring(1));
-                assertCreated(client.request("$JS.API.STREAM.CREATE." + stream, config));
-                assertCreated(
-                        client.request("$JS.API.CONSUMER.DURABLE.CREATE." + stream + ".reader", """
-                        {"stream_name":"%s","config":{"durable_name":"reader","ack_policy":"explicit"}}""".formatted(stream)));
-                for (int i = 0; i < MESSAGES; i++) {
-                    client.request(stream, "{}");
-                }
-                acknowledgeNext(client, stream);
-            }
-        }
-        assertDataIsKept(1, "app");
-        return operator;
-    }
-
-    private static void assertCreated(JsonNode reply) {
-        assertThat(reply.has("created")).as("%s", reply).isTrue();
-    }
-
-    private static void acknowledgeNext(ProbeClient client, String stream) throws IOException {
-        client.subscribe("next");
-        client.publish("$JS.API.CONSUMER.MSG.NEXT." + stream + ".reader", "next", "1");
-        List<ProbeClient.Delivery> delivered = ProbeClient.poll()
-                .until(
-                        () -> {
-                            client.flush();
-                            return client.take("next");
-                        },
-                        messages -> !messages.isEmpty());
-        client.publish(delivered.get(0).reply(), "acknowledged", "+ACK");
-        client.flush();
-    }
-
-    private static void assertDataIsKept(int server, String user) throws IOException {
-        try (ProbeClient client = connect(server, user)) {
-            for (String stream : STREAMS) {
-                await().pollInSameThread().untilAsserted(() -> {
-                    JsonNode consumer = client.request("$JS.API.CONSUMER.INFO." + stream + ".reader", "");
-                    assertThat(consumer.at("/ack_floor/stream_seq").asInt())
-                            .as("%s", consumer)
-                            .isEqualTo(1);
-                    assertThat(consumer.path("num_pending").asInt()).isEqualTo(MESSAGES - 1);
-                });
-                JsonNode first = client.request("$JS.API.STREAM.MSG.GET." + stream, "{\"seq\":1}");
-                assertThat(first.at("/message/subject").asText()).isEqualTo(stream);
-            }
-        }
-    }
-
-    private static ProbeClient connect(int server, String user) throws IOException {
-        var client = new ProbeClient(
-                CLIENT_PORT + server,
-                new ProbeClient.Login(
-                        ProbeClient.credentials(user, Operator.APP_PASSWORD), null, /* isHandshakeFirst= */ false));
-        assertThat(client.ensureConnected()).isTrue();
-        return client;
-    }
-
-    private static void assertRefused(Operator operator, String topology, String wayOut) throws IOException {
-        Files.writeString(operator.file("refused.yaml"), topology);
-        CommandRun run = operator.run("plan", "refused.yaml", "--from", Operator.TOPOLOGY);
-
-        assertThat(run.code()).as("%s", run).isEqualTo(ExitCode.REFUSED.number());
-        assertThat(run.err().replaceAll("\\s+", " ")).contains(wayOut);
-    }
-
-    private static void change(Operator operator, String topology) throws IOException {
-        Files.copy(operator.file(Operator.TOPOLOGY), operator.file(PREVIOUS), StandardCopyOption.REPLACE_EXISTING);
-        write(operator, topology);
-        operator.planAndApply("--from", PREVIOUS);
-    }
-
-    private static void write(Operator operator, String topology) throws IOException {
-        Files.writeString(operator.file(Operator.TOPOLOGY), topology);
-        CommandRun run = operator.run("compile", Operator.TOPOLOGY);
-        assertThat(run.code()).as("%s", run).isZero();
-    }
-
-    private static final class LocalOperator extends Operator {
-        LocalOperator(Path home) throws IOException {
-            super(home);
-            environment.put("OLD_KEY", "link-Secret-old-0123456789-0123456789");
-            environment.put("NEW_KEY", "link-Secret-new-9876543210-9876543210");
-        }
-
-        @Override
-        List<String> onOperatorMachine(List<String> command) {
-            return command;
-        }
+        return topology.replace("cluster: " + routePort(server), "cluster: " + (routePort(server) + 20));
     }
 }

@@ -1,6 +1,7 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.change.diff.Warning.Kind;
+import io.stretchc.cluster.status.StreamMigration;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
@@ -88,14 +89,14 @@ public sealed interface DataLoss extends CriticalWarning {
 
         @Override
         public String impact() {
-            return "All streams would become unavailable.";
+            return "Existing streams could no longer get new replicas.";
         }
 
         @Override
         public String detail() {
             return Messages.format("""
-                    The cluster name changes from `%s` to `%s`, and servers do not find their streams under a new
-                    name. Keep the name, or build a new cluster and migrate the streams to it.""", before, after);
+                    The cluster name changes from `%s` to `%s`, but existing streams stay assigned to the old name. Keep
+                    the name. To change it,""", before, after) + " " + StreamMigration.TO_NEW_CLUSTER;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.cluster.status.StreamMigration;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ChangeEffects;
@@ -25,12 +26,11 @@ public enum DestructiveChange {
             """
             New gateways connect {} to another cluster. If both clusters already run, their meta groups merge, and
             the streams that the new meta leader does not know are deleted.""",
-            """
-            Connect the clusters as leaf nodes instead, each with its own JetStream domain. To use gateways, back up
-            the streams of all clusters with `stretchc backup`, delete them with `nats stream
-            rm`, connect the clusters, and run `stretchc restore-stream`. If the other cluster has never run, no
-            data is at risk: do a manual rolling restart with the compiled configurations, and start the other
-            cluster afterwards."""),
+            StreamMigration.withPrecautions("""
+            The other cluster must join empty. If it has run before, back up its streams with `stretchc backup`, stop
+            its servers, and move their store directories away. Restart the servers of this cluster manually, one at a
+            time, with their compiled configurations. Then start those of the other cluster one at a time, and run
+            `stretchc restore-stream`.""")),
 
     /** A cluster that the topology adds to a super-cluster already runs, outside its meta group. */
     RUNNING_CLUSTER(
@@ -42,9 +42,19 @@ public enum DestructiveChange {
             """
             New gateways connect the super-cluster to {}, which already started outside its meta group. When meta
             groups merge, the streams that the new meta leader does not know are deleted.""",
+            StreamMigration.INTO_SUPER_CLUSTER),
+
+    /** A cluster loses its gateways to clusters that another topology manages. */
+    LEAVES_SUPER_CLUSTER(
+            new Row("gateway[to_running_cluster]", How.REMOVED),
+            "gateway",
+            EnumSet.of(How.REMOVED),
+            AffectedServers.CONNECTED_TO_OTHER_CLUSTERS,
+            "The meta group would be split, and at least one cluster would lose its quorum.",
             """
-            A cluster must join empty. Back up its streams with `stretchc backup`, stop its servers, move their
-            store directories away, and create the plan again. Then run `stretchc restore-stream`."""),
+            The gateways of {} are removed, but the servers of the other clusters stay peers of the same meta
+            group.""",
+            "Keep the gateways. To separate the clusters, " + StreamMigration.TO_NEW_CLUSTER),
 
     /** A standalone server joins a cluster. */
     INTO_A_CLUSTER(
@@ -56,9 +66,9 @@ public enum DestructiveChange {
             """
             A standalone server joins a cluster. The new meta group does not know its streams, so they are deleted
             half a minute after the start.""",
-            """
-            Back up the streams with `stretchc backup`, using the deployed topology. Then stop
-            the server, start all servers with their compiled configurations, and run `stretchc restore-stream`."""),
+            StreamMigration.withPrecautions("""
+            Back up the streams with `stretchc backup`, using the deployed topology. Then stop the server, start all
+            servers with their compiled configurations and empty stores, and run `stretchc restore-stream`.""")),
 
     /** A clustered server becomes standalone. */
     OUT_OF_A_CLUSTER(
@@ -70,10 +80,9 @@ public enum DestructiveChange {
             """
             A clustered server becomes standalone. It does not serve the streams of the cluster, although its
             replicas stay on disk.""",
-            """
-            Back up the streams with `stretchc backup`, using the deployed topology. Then stop
-            all servers, start this one with its compiled configuration and an empty `store_dir`, and run `stretchc
-            restore-stream`."""),
+            StreamMigration.withPrecautions("""
+            Back up the streams with `stretchc backup`, using the deployed topology. Then stop all servers, start this
+            one with its compiled configuration and an empty `store_dir`, and run `stretchc restore-stream --replicas 1`.""")),
 
     /** JetStream is switched off on a server. */
     JETSTREAM(
@@ -127,10 +136,10 @@ public enum DestructiveChange {
             """
             The account is removed, is renamed, or loses JetStream. Its streams stay on disk, and are available
             again if you revert the change.""",
-            """
+            StreamMigration.withPrecautions("""
             Keep the account. To rename it, add the new account, back up the streams with `stretchc backup`,
             and restore them into the new account with `nats stream restore`. Then delete the old
-            streams with `nats stream rm`, and remove the old account."""),
+            streams with `nats stream rm`, and remove the old account.""")),
 
     /** The first account is added beside the global one. */
     GLOBAL_ACCOUNT(
@@ -142,10 +151,10 @@ public enum DestructiveChange {
             """
             The global account has JetStream only beside the system account. A server stops serving its streams
             when it next starts. They stay on disk, and are available again if you revert the change.""",
-            """
+            StreamMigration.withPrecautions("""
             To add an account, move the streams: save each with `nats stream
             backup`, delete it with `nats stream rm`, apply this change, and run `nats stream restore` as a user of
-            the new account."""),
+            the new account.""")),
 
     /** Any other change that is destructive in a cluster, such as a new name for the system account. */
     OTHER(
@@ -155,9 +164,7 @@ public enum DestructiveChange {
             AffectedServers.ALL,
             "Streams would become unavailable if {} changed.",
             "After this change, nats-server no longer serves the streams that it has stored.",
-            """
-            Keep the old value. To change it, build a new cluster, and move the streams there with `stretchc backup`
-            and `stretchc restore-stream`.""");
+            "Keep the old value. To change it, " + StreamMigration.TO_NEW_CLUSTER);
 
     /** A row of the table. */
     private record Row(String key, How how) {}
@@ -171,7 +178,9 @@ public enum DestructiveChange {
         /** The servers that host a stream with fewer than three peers. */
         NEEDED_FOR_QUORUM,
         /** The servers that store more than their new limit. */
-        OVER_LIMIT
+        OVER_LIMIT,
+        /** Every changed server, if the meta group has servers that the topology does not manage. */
+        CONNECTED_TO_OTHER_CLUSTERS
     }
 
     private final @Nullable Row row;
@@ -245,7 +254,7 @@ public enum DestructiveChange {
     /** Returns the keys of a topology whose change leads to this one. */
     Set<String> causingKeys() {
         return switch (this) {
-            case GATEWAY -> Set.of("gateway");
+            case GATEWAY, LEAVES_SUPER_CLUSTER -> Set.of("gateway");
             case RUNNING_CLUSTER -> Set.of("cluster", "sites");
             case INTO_A_CLUSTER, OUT_OF_A_CLUSTER -> Set.of("servers", "sites");
             case JETSTREAM -> Set.of("jetstream");

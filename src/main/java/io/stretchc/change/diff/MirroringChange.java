@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.cluster.status.StreamMigration;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
@@ -22,9 +23,8 @@ public sealed interface MirroringChange extends CriticalWarning {
         @Override
         public String detail() {
             return Messages.format("""
-                    `cluster.mirroring` replaces cluster `%s` with the clusters %s, and servers do not find their streams under a
-                    new name. No plan converts a cluster: deploy the mirrored clusters on new stores, and move the streams with
-                    `stretchc backup` and `stretchc restore-stream`.""", cluster, newClusters);
+                    `cluster.mirroring` replaces cluster `%s` with the clusters %s, but existing streams stay assigned to the
+                    old name. No plan converts a cluster:""", cluster, newClusters) + " " + StreamMigration.TO_NEW_CLUSTER;
         }
 
         @Override
@@ -53,9 +53,8 @@ public sealed interface MirroringChange extends CriticalWarning {
         @Override
         public String detail() {
             return Messages.format("""
-                    Without `cluster.mirroring`, cluster `%s` replaces the clusters %s, and servers do not find their streams
-                    under a new name. No plan joins two clusters: deploy the new one on new stores, and move the streams with
-                    `stretchc backup` and `stretchc restore-stream`.""", newCluster, clusters);
+                    Without `cluster.mirroring`, cluster `%s` replaces the clusters %s, but existing streams stay assigned
+                    to the old name. No plan joins two clusters:""", newCluster, clusters) + " " + StreamMigration.TO_NEW_CLUSTER;
         }
 
         @Override

@@ -60,7 +60,16 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
                 .map(AccountName::text)
                 .filter(a -> servesAccount(before.source(), a))
                 .toList();
-        return of(effects, servers, accounts, after, (server, scope) -> scope != AffectedServers.OVER_LIMIT);
+        return of(effects, servers, accounts, after, (server, scope) -> mayBeAffected(before, scope));
+    }
+
+    private static boolean mayBeAffected(ResolvedTopology before, AffectedServers scope) {
+        return switch (scope) {
+            case ALL, WITH_REPLICAS, NEEDED_FOR_QUORUM -> true;
+            case OVER_LIMIT -> false;
+            case CONNECTED_TO_OTHER_CLUSTERS ->
+                !before.backbone().externalGateways().isEmpty();
+        };
     }
 
     /** Returns the risks of a change for the observed streams. */
@@ -161,6 +170,8 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
             case WITH_REPLICAS -> !hostedStreams.isEmpty();
             case NEEDED_FOR_QUORUM ->
                 hostedStreams.stream().anyMatch(s -> s.members().size() < 3);
+            case CONNECTED_TO_OTHER_CLUSTERS ->
+                !snapshot.connectedClusterVoters().isEmpty();
             case OVER_LIMIT -> {
                 Limits limits =
                         after.backbone().server(server).map(ServerModel::limits).orElse(null);

@@ -31,9 +31,26 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
         if (streams.isEmpty() && metaLeaders < 2 && !failedOver) {
             return replaced.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new SplitBrain(sides(), replaced, /* keepsMessages= */ true));
+                    : Optional.of(new SplitBrain(sides(), replaced, SplitBrain.Origin.REPLACED_STREAMS));
+        }
+        if (!failedOver && partitions.stream().anyMatch(this::isUnconnectedCluster)) {
+            return Optional.of(new SplitBrain(sides(), streams, SplitBrain.Origin.UNCONNECTED_CLUSTER));
         }
         return Optional.of(new SplitBrain(sides(), streams));
+    }
+
+    /** Returns whether a partition is a cluster of its own, whose servers are known to run without gateways. */
+    private boolean isUnconnectedCluster(Partition partition) {
+        List<String> otherClusters = partitions.stream()
+                .filter(other -> !other.equals(partition))
+                .flatMap(other -> other.servers().stream())
+                .map(ServerState::cluster)
+                .toList();
+        return !partition.snapshot().memberClusters().isEmpty()
+                && partition.servers().stream()
+                        .allMatch(server -> server.live().settings() != null
+                                && !server.hasGatewayListener()
+                                && !otherClusters.contains(server.cluster()));
     }
 
     private List<SplitBrain.Side> sides() {

@@ -12,17 +12,26 @@ import org.jspecify.annotations.Nullable;
  * Partitions of one cluster that have diverged. When they reconnect, one side discards messages that it acknowledged.
  *
  * @param streams the streams that accept writes on more than one side, as {@code ACCOUNT/NAME}
- * @param keepsMessages whether they are only replaced streams of a lost cluster, which are parked with their messages
- *     when the sides reconnect
  */
 public record SplitBrain(
         @JsonProperty("sides") List<Side> sides,
         @JsonProperty("streams") List<String> streams,
-        @JsonIgnore boolean keepsMessages) {
+        @JsonIgnore Origin origin) {
+
+    /** How the sides came about, which decides the way out. */
+    public enum Origin {
+        /** Parts of one cluster were cut off from each other. */
+        PARTITION,
+        /** Only replaced streams of a lost cluster accept writes. They are parked with their messages on reconnection. */
+        REPLACED_STREAMS,
+        /** The topology adds a cluster that already runs, without gateways. */
+        UNCONNECTED_CLUSTER
+    }
 
     public SplitBrain(List<Side> sides, List<String> streams) {
-        this(sides, streams, /* keepsMessages= */ false);
+        this(sides, streams, Origin.PARTITION);
     }
+
     /**
      * The servers of one partition.
      *
@@ -60,7 +69,10 @@ public record SplitBrain(
 
     /** Returns the impact, as a sentence. */
     String impact() {
-        if (keepsMessages) {
+        if (origin == Origin.UNCONNECTED_CLUSTER) {
+            return "When gateways merge the meta groups, the streams that the new meta leader does not know are deleted.";
+        }
+        if (origin == Origin.REPLACED_STREAMS) {
             return Messages.format("""
                     %s [stream was|streams were] replaced, but still [accepts|accept] writes in the lost cluster (%s).
                     Consumers of the replacement do not get those messages.""", streams.size(), DisplayedNames.list(streams));
@@ -86,8 +98,11 @@ public record SplitBrain(
 
     /** Returns what the operator must do before the network is repaired. */
     public String advice() {
+        if (origin == Origin.UNCONNECTED_CLUSTER) {
+            return StreamMigration.INTO_SUPER_CLUSTER;
+        }
         List<Side> lost = lostSides();
-        if (keepsMessages) {
+        if (origin == Origin.REPLACED_STREAMS) {
             return "Repair the network, or stop the servers of the lost cluster and keep their stores. Either way, the"
                     + " replaced streams are parked with all their messages when it reconnects.";
         }

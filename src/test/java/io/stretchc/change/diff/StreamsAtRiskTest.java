@@ -51,6 +51,8 @@ final class StreamsAtRiskTest {
     void everyDestructiveChangeGetsAWarning() {
         assertThat(streamWarnings(TOPOLOGY, GATEWAY))
                 .containsExactly(risk(DestructiveChange.GATEWAY, "n1", "n2", "n3"));
+        assertThat(streamWarnings(GATEWAY, TOPOLOGY))
+                .containsExactly(risk(DestructiveChange.LEAVES_SUPER_CLUSTER, "n1", "n2", "n3"));
         assertThat(streamWarnings(ALONE, TOPOLOGY)).containsExactly(risk(DestructiveChange.INTO_A_CLUSTER, "n1"));
         assertThat(streamWarnings(
                         TOPOLOGY, TOPOLOGY.replace("name: APP", "name: SHOP").replace("account: APP", "account: SHOP")))
