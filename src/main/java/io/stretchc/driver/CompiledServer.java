@@ -52,6 +52,14 @@ public record CompiledServer(
                 .toList();
     }
 
+    /** Compiles one server. */
+    public static CompiledServer compile(ClusterModel cluster, ServerModel model, ConfigCompiler compiler) {
+        return of(
+                model,
+                compiler.servers(cluster, model::equals).get(0).text(),
+                compiler.accounts(cluster).text());
+    }
+
     /** Returns this server with the text of other accounts; empty if that cannot be parsed. */
     public Optional<CompiledServer> withAccounts(String otherAccounts) {
         try {

@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Not compared is not equal: what {@code plan}, {@code drift} and {@code verify} conclude without a digest. */
 class ConfigurationEvidenceTest {
     private static final String RUNNING = Topologies.STRETCH;
+    private static final String ACCEPTING =
+            RUNNING.replace("\naccept:\n", "\naccept:\n  - { code: IV108, reason: hand-written }\n");
     private static final List<String> SERVERS = ServerModel.names(
                     ClusterFixture.TOPOLOGY.backbone().servers())
             .stream()
@@ -38,11 +40,41 @@ class ConfigurationEvidenceTest {
     private Path work = Path.of("");
 
     @Test
-    void fingerprintsShowThatServersRunTheTopology() throws Exception {
+    void fingerprintsAloneAreNoMatch() throws Exception {
         ClusterFixture cluster = running(RUNNING);
+        String from = Files.writeString(work.resolve("from.yaml"), RUNNING).toString();
+        String files = writeFiles().resolve("servers").toString();
 
-        assertThat(exitCodes(RUNNING, cluster)).containsExactly(0, 0, 0);
-        assertThat(run("verify", RUNNING, cluster, "--strict").exit()).isZero();
+        assertThat(exitCodes(RUNNING, cluster)).containsExactly(6, 6, 3);
+        assertThat(run("plan", RUNNING, cluster, "--from", from).exit()).isEqualTo(6);
+        assertThat(run("plan", RUNNING, cluster, "--from", files).exit()).isEqualTo(6);
+        assertThat(run("verify", RUNNING, cluster, "--config", files).exit()).isEqualTo(3);
+    }
+
+    @Test
+    void filesAreNotTrustedWithoutADigestOrFingerprints() throws Exception {
+        ClusterFixture cluster = running(RUNNING);
+        SERVERS.forEach(name -> cluster.server(name).fingerprints = List.of());
+        Path files = writeFiles();
+        try (Stream<Path> all = Files.walk(files)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                Files.writeString(file, Fingerprints.NONE.restrict(Files.readString(file)));
+            }
+        }
+
+        Invocation verify = run(
+                "verify", RUNNING, cluster, "--config", files.resolve("servers").toString());
+
+        assertThat(verify.exit()).isEqualTo(3);
+        assertThat(verify.out()).contains("UNKNOWN IV108");
+    }
+
+    @Test
+    void aSnapshotWithoutFingerprintsIsNoMatch() throws Exception {
+        ClusterFixture cluster = running(RUNNING);
+        SERVERS.forEach(name -> cluster.server(name).fingerprints = null);
+
+        assertThat(exitCodes(RUNNING, cluster)).containsExactly(6, 6, 3);
     }
 
     @ParameterizedTest
@@ -130,14 +162,15 @@ class ConfigurationEvidenceTest {
 
     @Test
     void aTopologyThatAcceptsOtherFilesGetsNoReloadAndNoClaimOfAMatch() throws Exception {
-        String accepting = RUNNING.replace("\naccept:\n", "\naccept:\n  - { code: IV108, reason: hand-written }\n");
-        assertThat(accepting).isNotEqualTo(RUNNING);
         ClusterFixture cluster = running(RUNNING);
+        assertThat(run("drift", ACCEPTING, cluster).out())
+                .contains("No differences")
+                .doesNotContain("matches");
         SERVERS.forEach(name -> cluster.server(name).fingerprints = List.of());
 
-        assertThat(exitCodes(accepting, cluster)).containsExactly(0, 0, 0);
-        assertThat(run("drift", accepting, cluster).out()).doesNotContain("matches");
-        assertThat(run("verify", accepting, cluster).out()).doesNotContain("IV108");
+        assertThat(exitCodes(ACCEPTING, cluster)).containsExactly(0, 0, 0);
+        assertThat(run("drift", ACCEPTING, cluster).out()).doesNotContain("matches");
+        assertThat(run("verify", ACCEPTING, cluster).out()).doesNotContain("IV108");
     }
 
     @Test
@@ -145,14 +178,14 @@ class ConfigurationEvidenceTest {
         ClusterFixture cluster = running(RUNNING);
         cluster.server("us_2").settings = null;
 
-        assertThat(exitCodes(RUNNING, cluster)).containsExactly(6, 6, 3);
+        assertThat(exitCodes(ACCEPTING, cluster)).containsExactly(6, 6, 3);
     }
 
     @Test
     void aFailedListingIsNoMatch() throws Exception {
         Gap gap = Gap.ofFailedListing("APP", "its streams: request timed out");
 
-        assertThat(exitCodes(RUNNING, running(RUNNING).gap(gap.subject(), gap.reason())))
+        assertThat(exitCodes(ACCEPTING, running(RUNNING).gap(gap.subject(), gap.reason())))
                 .containsExactly(6, 6, 3);
     }
 
@@ -162,7 +195,7 @@ class ConfigurationEvidenceTest {
         ClusterFixture cluster =
                 running(RUNNING).without("foo").killed("us_1", "us_2", "us_3").claimedBy("emea_1");
         survivors.forEach(name -> cluster.server(name).links = links(survivors, name, List.of()));
-        String topology = RUNNING.replaceFirst("(?ms)^streams:\\n(^[ #].*?\\n)+", "");
+        String topology = ACCEPTING.replaceFirst("(?ms)^streams:\\n(^[ #].*?\\n)+", "");
         assertThat(run("verify", topology, cluster, "--allow-failover").exit()).isEqualTo(3);
 
         cluster.withMetaMembers(3, "emea_1", "emea_2", "emea_3");
@@ -189,6 +222,17 @@ class ConfigurationEvidenceTest {
             server.links = links(SERVERS, name, List.of());
         }
         return cluster;
+    }
+
+    /** Returns the directory of the compiled cluster. */
+    private Path writeFiles() throws Exception {
+        Map<String, String> files = Topologies.compile(RUNNING);
+        Path servers = Files.createDirectories(work.resolve("files/servers"));
+        Files.writeString(servers.resolveSibling("accounts.conf"), accountsFile(files));
+        for (String name : SERVERS) {
+            Files.writeString(servers.resolve(name + ".conf"), serverFile(files, name));
+        }
+        return work.resolve("files");
     }
 
     private static ServerState.Links links(List<String> running, String server, List<String> leafNodes) {

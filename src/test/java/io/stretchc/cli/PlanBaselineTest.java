@@ -84,14 +84,14 @@ class PlanBaselineTest {
     }
 
     @Test
-    void withoutDigestsAndFingerprintsInTheSnapshotThePlanSaysWhatWasNotChecked() throws IOException {
+    void withoutDigestsAndFingerprintsInTheSnapshotThePlanClaimsNoMatch() throws IOException {
         ClusterFixture cluster = running("before");
         servers().forEach(server -> cluster.server(server).digest = null);
         servers().forEach(server -> cluster.server(server).fingerprints = null);
 
         Invocation plan = plan(cluster, "--from", after);
 
-        assertThat(plan.err()).contains("`us_1`");
+        assertThat(plan.exit()).isEqualTo(6);
         assertErrorOutputMatches(plan, "without-digests.txt");
     }
 

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +125,81 @@ final class LoadedFilesIT {
                     .contains("variable BILLING_PW")
                     .doesNotContain("another-value");
         }
+    }
+
+    @Test
+    void onlyCurrentCopiesProveAMatchOfAHostThatCannotBeRead() throws Exception {
+        compileForManualDriver("");
+        // Under another name, the process is as unknown to stretchc as one on another machine.
+        Files.move(out.resolve("C/servers/n1.conf"), out.resolve("C/servers/remote.conf"));
+        try (RealCluster server = bootOne()) {
+            await().untilAsserted(() -> assertThat(exitCodes()).containsExactly(6, 6, 3));
+            environment.put("STRETCHC_HOST_FILES", home.resolve("copies").toString());
+            copyHost();
+            assertThat(exitCodes()).containsExactly(0, 0, 0);
+
+            environment.put("BILLING_PW", "another-value");
+            assertThat(exitCodes()).as("another secret").containsExactly(3, 3, 3);
+            environment.put("BILLING_PW", PASSWORD);
+
+            Path accounts = out.resolve("C/accounts.conf");
+            edit(accounts, text -> text.replace("billing", "leaked"));
+            server.reload();
+            await().untilAsserted(
+                            () -> assertThat(exitCodes()).as("an old copy").containsExactly(6, 6, 3));
+            copyHost();
+            assertThat(exitCodes()).as("a manual edit").containsExactly(3, 3, 3);
+
+            edit(accounts, text -> text.replace("leaked", "billing"));
+            copyHost();
+            assertThat(exitCodes()).as("a file that is not loaded").containsExactly(6, 6, 3);
+            server.reload();
+            await().untilAsserted(() -> {
+                copyHost();
+                assertThat(exitCodes()).containsExactly(0, 0, 0);
+            });
+        }
+    }
+
+    @Test
+    void aReplacedCertificateDiffersUntilItIsLoaded() throws Exception {
+        Certificates authority = Certificates.createAuthority(home.resolve("tls"));
+        authority.issue("n1", "IP:127.0.0.1", 90);
+        compileForManualDriver("tls: { leaf: { cert_file: tls/n1.crt, key_file: tls/n1.key } }\n");
+        try (RealCluster server = bootOne()) {
+            await().untilAsserted(() -> assertThat(exitCodes()).containsExactly(0, 0, 0));
+
+            authority.issue("n1", "IP:127.0.0.1", 91);
+
+            assertThat(exitCodes()).containsExactly(3, 3, 3);
+            assertThat(home.resolve("plan.yaml")).content().contains("file tls/n1.crt", "restart: []");
+            server.reload();
+            await().untilAsserted(() -> assertThat(exitCodes()).containsExactly(0, 0, 0));
+        }
+    }
+
+    private void compileForManualDriver(String more) throws IOException {
+        String topology = TOPOLOGY.formatted("2.10.27", home, "")
+                .replace("kind: process", "kind: manual")
+                .replaceAll("(?m)^.*name: n[23],.*\\n", "")
+                .replace("cluster: 30861", "leaf: 30861");
+        out = CompiledTopologies.compileText("t.yaml", topology + more, home);
+        environment.putAll(Map.of("PW", PASSWORD, "BILLING_PW", PASSWORD));
+        environment.put("STRETCHC_STATE", home.resolve("state").toString());
+    }
+
+    private RealCluster bootOne() throws IOException {
+        return RealCluster.boot(Binaries.of("2.10.27"), out.resolve("C"), home, Map.copyOf(environment));
+    }
+
+    /** Does what the page of IV108 describes. */
+    private void copyHost() throws IOException {
+        Path servers = Files.createDirectories(home.resolve("copies/n1/servers"));
+        CopyOption[] withTimes = {StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING};
+        Files.copy(out.resolve("C/accounts.conf"), servers.resolveSibling("accounts.conf"), withTimes);
+        Files.copy(out.resolve("C/servers/remote.conf"), servers.resolve("n1.conf"), withTimes);
+        long pid = Processes.findRunningBelow(out).values().iterator().next().pid();
+        Files.write(servers.resolveSibling("environ"), Files.readAllBytes(Path.of("/proc/" + pid + "/environ")));
     }
 
     private void assertDiffersUntilApplied() {

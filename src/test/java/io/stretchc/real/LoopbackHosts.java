@@ -1,6 +1,8 @@
 package io.stretchc.real;
 
+import io.stretchc.platform.system.Directories;
 import java.io.IOException;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -59,6 +61,23 @@ final class LoopbackHosts {
     void reconfigureByHand(String server, String line) throws Exception {
         operator.require("cd %s && echo '%s' >> servers/server.conf && kill -HUP $(cat pid)"
                 .formatted(directory.resolve(server), line));
+    }
+
+    /** Copies the files and the environment of each running server, as the page of IV108 describes. */
+    void copyTo(Path copies) throws IOException {
+        CopyOption[] withTimes = {StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING};
+        for (Path host : Directories.list(directory)) {
+            Path pid = host.resolve("pid");
+            Path environ =
+                    Files.exists(pid) ? Path.of("/proc", Files.readString(pid).strip(), "environ") : pid;
+            if (Files.exists(environ.resolveSibling("exe"))) {
+                String server = String.valueOf(host.getFileName());
+                Path servers = Files.createDirectories(copies.resolve(server).resolve("servers"));
+                Files.copy(host.resolve("accounts.conf"), servers.resolveSibling("accounts.conf"), withTimes);
+                Files.copy(host.resolve("servers/server.conf"), servers.resolve(server + ".conf"), withTimes);
+                Files.write(servers.resolveSibling("environ"), Files.readAllBytes(environ));
+            }
+        }
     }
 
     /** Makes the next start of a server wait until the process that asked for it is killed. */

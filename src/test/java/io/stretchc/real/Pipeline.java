@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
 
 /** Runs the jobs of a shipped pipeline definition, each with a fresh clone and home directory. They share {@code ~/.ssh}. */
@@ -25,6 +26,8 @@ abstract class Pipeline {
 
     /** The variables that the runners have of their own. */
     final Map<String, String> runnerVariables = new ConcurrentHashMap<>();
+
+    private volatile @Nullable LoopbackHosts copiedHosts;
 
     /** The address of the API that takes comments. */
     String apiUrl = "";
@@ -64,12 +67,22 @@ abstract class Pipeline {
     /** Runs the job {@code review}, {@code plan}, {@code apply}, {@code drift} or {@code drill}. */
     abstract JobShell.Result job(String name, Run run) throws Exception;
 
+    /** Gives every job a fresh copy of the files of these hosts. */
+    void copyBeforeJobs(LoopbackHosts hosts) {
+        copiedHosts = hosts;
+    }
+
     /** Creates a fresh machine. It shares the cache of nats-server binaries, since it cannot download them. */
     JobShell newMachine() throws IOException {
         var machine = new JobShell(Files.createTempDirectory(home, "runner"));
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
         machine.export(Map.of("XDG_CACHE_HOME", cache));
         machine.export(runnerVariables);
+        if (copiedHosts != null) {
+            Path copies = machine.home().resolve("hosts");
+            copiedHosts.copyTo(copies);
+            machine.export(Map.of("STRETCHC_HOST_FILES", copies.toString()));
+        }
         Files.createSymbolicLink(machine.home().resolve(".ssh"), Files.createDirectories(sshDirectory()));
         return machine;
     }

@@ -138,6 +138,9 @@ final class PipelineIT {
     private void startCluster(String version) throws Exception {
         pipeline.secrets.putAll(PASSWORDS);
         hosts = new LoopbackHosts(home.resolve("hosts"), version, PASSWORDS);
+        if (version.startsWith("2.10.")) {
+            pipeline.copyBeforeJobs(hosts); // These servers report no digest.
+        }
         startServers(TOPOLOGY.formatted(version, home) + hosts.lifecycle());
     }
 

@@ -32,6 +32,7 @@ final class SshSuperClusterIT extends OnSystemdHosts {
               routes: { authorization: { user: route, password: { env: ROUTE } } }
             gateway: { authorization: { user: gateway, password: { env: GW } } }
             lifecycle: { kind: ssh, user: deploy }
+            accept: [{ code: NW103, reason: every host has the names in its hosts file }]
             defaults:
               store_dir: /var/lib/nats/{server}
               ports: { client: 4222, cluster: 6222, gateway: 7222 }

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -56,27 +57,29 @@ public final class RunningSettings {
             Set<ServerModel> reachable = membership.responding().stream()
                     .flatMap(s -> membership.declarationOf(s).stream())
                     .collect(Collectors.toSet());
+            Map<ServerName, List<String>> differences =
+                    findDifferences(topology, reachable::contains, running, console);
+            var digests = new TreeMap<>(ExpectedDigests.of(topology, snapshot, console, s -> true));
+            for (ServerModel server : files.isEmpty() ? Set.<ServerModel>of() : reachable) {
+                if (List.of().equals(differences.get(server.name()))) {
+                    findLoadedDigest(server.name(), running, snapshot)
+                            .ifPresent(digest -> digests.put(server.configPath(), digest));
+                }
+            }
             return new ConfigComparison(
-                    ExpectedDigests.of(topology, snapshot, console, s -> true),
-                    ExpectedDigests.fingerprintsOf(topology, s -> true),
-                    findDifferences(topology, reachable::contains, running, console),
-                    !files.isEmpty() && running.stream().noneMatch(file -> isNotLoaded(file, snapshot)));
+                    digests, ExpectedDigests.fingerprintsOf(topology, s -> true), differences, Set.of());
         } catch (ConfException e) {
             throw new CommandExitException(ExitCode.INVALID, e.getMessage());
         }
     }
 
-    /** Returns whether a server's digest or fingerprints show that it runs something else than a file. */
-    private static boolean isNotLoaded(ServerConf file, ClusterSnapshot snapshot) {
-        ServerState.Live live = snapshot.server(new ServerName(file.name()))
-                .map(ServerState::live)
-                .orElse(null);
-        if (live == null) {
-            return false;
-        }
-        return (live.configDigest() != null && file.digest() != null)
-                ? !live.configDigest().equals(file.digest())
-                : live.fingerprints() != null && !live.loadedFiles().equals(file.fingerprints());
+    /** Returns the digest of a server if its file has it too. Nothing else proves that it runs that file. */
+    private static Optional<String> findLoadedDigest(
+            ServerName name, List<ServerConf> files, ClusterSnapshot snapshot) {
+        return snapshot.server(name)
+                .map(server -> server.live().configDigest())
+                .filter(digest -> files.stream()
+                        .anyMatch(file -> file.name().equals(name.text()) && digest.equals(file.digest())));
     }
 
     /**
@@ -107,10 +110,7 @@ public final class RunningSettings {
                     ? ExpectedDigests.of(topology, snapshot, console, model::equals)
                     : Collections.emptySortedMap();
             var comparison = new ConfigComparison(
-                    digests,
-                    ExpectedDigests.fingerprintsOf(topology, model::equals),
-                    Map.of(name, names),
-                    /* coversAllSettings= */ false);
+                    digests, ExpectedDigests.fingerprintsOf(topology, model::equals), Map.of(name, names), Set.of());
             Optional<String> unloaded = comparison.describeUnloadedFiles(model, server);
             // Of hand-written files, the settings that differ say more than their missing fingerprints.
             return unloaded.isPresent() && !server.live().loadedFiles().isEmpty()

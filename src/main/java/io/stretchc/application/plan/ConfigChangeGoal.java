@@ -36,13 +36,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * The goal of making a cluster what its topology declares. It reads the previous configuration, lets the
  * {@link ChangePlanner} plan, and prints the planner's notices.
- *
- * @param from the file with the topology that the servers run now, or their configuration files; null if not given
- * @param targets the servers, sites and streams ({@code ACCOUNT/STREAM}) to change; empty for all
- * @param restarts which servers restart even if they would only reload, or not change at all
  */
-public record ConfigChangeGoal(Console console, @Nullable String from, List<String> targets, Restarts restarts)
-        implements PlanCreator.Goal {
+public final class ConfigChangeGoal implements PlanCreator.Goal {
+    private final Console console;
+    private final @Nullable String from;
+    private final List<String> targets;
+    private final Restarts restarts;
+    private List<ServerName> unseen = List.of();
+
+    /**
+     * Creates the goal.
+     *
+     * @param from the file with the topology that the servers run now, or their configuration files; null if not given
+     * @param targets the servers, sites and streams ({@code ACCOUNT/STREAM}) to change; empty for all
+     * @param restarts which servers restart even if they would only reload, or not change at all
+     */
+    public ConfigChangeGoal(Console console, @Nullable String from, List<String> targets, Restarts restarts) {
+        this.console = console;
+        this.from = from;
+        this.targets = targets;
+        this.restarts = restarts;
+    }
+
     /** Returns the goal without options: change the whole cluster, starting from what its servers report. */
     public static ConfigChangeGoal withDefaults(Console console) {
         return new ConfigChangeGoal(console, null, List.of(), Restarts.AS_NEEDED);
@@ -94,8 +109,15 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
         }
         PreviousConfiguration previous = readPreviousConfiguration(topology, input.snapshot(), target);
         ChangePlanner planner = plannerFor(console, topology, input, target);
-        return printNotices(
-                console, planner.planChange(previous, scope, restarts, lostServers.apply(planner, previous)));
+        ChangePlanner.Result result =
+                planner.planChange(previous, scope, restarts, lostServers.apply(planner, previous));
+        unseen = result.unseen();
+        return printNotices(console, result);
+    }
+
+    @Override
+    public List<ServerName> unseenServers() {
+        return unseen;
     }
 
     @Override

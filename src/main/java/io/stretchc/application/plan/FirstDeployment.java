@@ -10,7 +10,9 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.SplitRisk;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanInput;
@@ -99,6 +101,13 @@ public final class FirstDeployment {
 
                 To keep the streams, replace or move the servers one at a time, with one plan for each. To deploy an
                 empty cluster, run this command without `--from`.""", Messages.quote(from)))));
+    }
+
+    /** Refuses to start new clusters that could each elect a meta leader. */
+    static Optional<PlanResult> refuseSplitRisk(ResolvedTopology topology) {
+        return SplitRisk.findUnaccepted(topology)
+                .map(risk -> new PlanResult.Refused(
+                        List.of(new Refusal(Refusal.Reason.PRECONDITION_UNMET, risk.describe(), risk.remedy()))));
     }
 
     private static List<HostPort> clientAddresses(ClusterModel cluster) {

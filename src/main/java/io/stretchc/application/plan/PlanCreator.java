@@ -19,6 +19,7 @@ import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.Capability;
 import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
@@ -96,6 +97,11 @@ public final class PlanCreator {
          */
         default boolean coversWholeTopology(PlanResult result) {
             return false;
+        }
+
+        /** Returns the servers in which the last planning found no difference, but did not see every setting. */
+        default List<ServerName> unseenServers() {
+            return List.of();
         }
 
         /** Returns whether the goal is planned from the files of the stores, without observing the cluster. */
@@ -278,9 +284,9 @@ public final class PlanCreator {
                 console, verifier, change, RecommendationPresenter.Answers.NONE, commandArguments());
     }
 
-    private record Outcome(LiveTopology topology, PlanInput input, PlanResult result) {
+    private record Outcome(LiveTopology topology, PlanInput input, PlanResult result, List<ServerName> unseen) {
         Optional<MissingReply> findMissingReply() {
-            return MissingReply.find(topology, input.snapshot());
+            return MissingReply.find(topology, input.snapshot()).or(() -> MissingReply.ofUnseen(topology, unseen));
         }
     }
 
@@ -335,12 +341,13 @@ public final class PlanCreator {
             result = goal.findPreviousFile()
                     .flatMap(from -> FirstDeployment.refuseBeside(
                             from, topology.topology().backbone(), console))
+                    .or(() -> FirstDeployment.refuseSplitRisk(topology.topology()))
                     .orElse(result);
         }
         if (goal.coversWholeTopology(result)) {
             result = mentionVersionDifference(result, topology, planning.input());
         }
-        return new Outcome(topology, planning.input(), result);
+        return new Outcome(topology, planning.input(), result, goal.unseenServers());
     }
 
     private PlanResult mentionVersionDifference(PlanResult result, LiveTopology topology, PlanInput input) {

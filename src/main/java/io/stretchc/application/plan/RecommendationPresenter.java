@@ -9,6 +9,7 @@ import io.stretchc.cluster.status.Guidance;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -109,6 +110,11 @@ public record RecommendationPresenter(
     @Override
     public Optional<String> findPreviousFile() {
         return change.findPreviousFile();
+    }
+
+    @Override
+    public List<ServerName> unseenServers() {
+        return change.unseenServers();
     }
 
     @Override

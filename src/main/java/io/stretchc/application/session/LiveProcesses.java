@@ -5,12 +5,15 @@ import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.driver.process.ConfigurationHistory.Contents;
@@ -20,10 +23,13 @@ import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +41,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds what fingerprints cannot show about the servers of the process driver: other values of variables, files with
- * secrets that were replaced, and manual edits. Nothing is found for a process that this user cannot inspect.
+ * Finds what fingerprints cannot show about servers whose driver inspects no hosts: other values of variables, files with
+ * secrets that were replaced, and manual edits. It reads the processes on this machine, and the {@link HostCopies}.
  */
 public record LiveProcesses(Console console, TopologyComparison comparison, ClusterSnapshot snapshot) {
     /** These differ from server to server, and the driver derives them. */
@@ -48,74 +54,129 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
      * @param settings those of its file as it is now, without the values of variables
      * @param loaded when it last loaded that file
      */
-    private record Running(
-            CompiledServer server, ProcessHandle process, Path file, ConfBlock settings, Instant loaded) {}
+    private record Running(CompiledServer server, ServerProcess process, ConfBlock settings, Instant loaded) {
+        Path file() {
+            return process.file();
+        }
+    }
 
     /** Returns the changes that the running servers need, as those of secrets. */
     public InstalledState read(LiveTopology topology) {
-        ResolvedTopology target = topology.withCurrentNames(snapshot).topology();
-        if (target.source().lifecycle().kind() != Lifecycle.Kind.PROCESS
-                || topology.localCluster().isPresent()) {
+        if (LiveHosts.areUsedBy(topology) || topology.localCluster().isPresent()) {
             return InstalledState.UNKNOWN;
         }
+        ResolvedTopology target = RunningStandbys.withStandInsAsServers(
+                topology.withCurrentNames(snapshot).topology(), snapshot);
         Map<Path, ProcessHandle> processes = Processes.findRunningBelow(Path.of("/"));
         var changes = new TreeMap<ServerName, List<ClassifiedChange>>();
         var loadedFiles = new ArrayList<ServerConf>();
-        for (CompiledServer server : CompiledServer.compileAll(target.backbone(), comparison.compiler())) {
-            find(server, processes).ifPresent(running -> {
+        var inspected = new TreeSet<ServerName>();
+        for (ServerModel model : target.backbone().servers()) {
+            find(target, model, processes).ifPresent(running -> {
                 changes.put(
-                        server.model().name(),
+                        model.name(),
                         new ArrayList<>(Stream.concat(findVariables(running), findFiles(running))
                                 .toList()));
-                readLoaded(running).ifPresent(loadedFiles::add);
+                readLoaded(running).ifPresent(file -> {
+                    loadedFiles.add(file);
+                    if (showsEverything(running, file)) {
+                        inspected.add(model.name());
+                    }
+                });
             });
         }
         new InstalledState(loadedFiles, Map.of(), List.of())
                 .findManualEdits(comparison, snapshot, target)
                 .forEach((server, edits) -> changes.computeIfAbsent(server, key -> new ArrayList<>())
                         .addAll(edits));
-        return new InstalledState(List.of(), changes, List.of());
+        return new InstalledState(List.of(), changes, List.of(), inspected);
+    }
+
+    /** The topology only names its variables, so one that this command lacks has no value to differ from. */
+    private boolean showsEverything(Running running, ServerConf file) {
+        Fingerprints loaded = snapshot.loadedFilesOf(running.server().model().name());
+        return !loaded.isEmpty()
+                && loaded.equals(file.fingerprints())
+                && (running.server().definesVariables()
+                        || running.process().variables().keySet().containsAll(findComparedVariables(running)));
     }
 
     /** Other clusters on this machine can have the same names, but not the same address. */
-    private Optional<Running> find(CompiledServer server, Map<Path, ProcessHandle> processes) {
-        ServerName name = server.model().name();
-        String loaded = snapshot.server(name)
-                .map(ServerState::live)
-                .map(ServerState.Live::configLoadTime)
+    private Optional<Running> find(ResolvedTopology target, ServerModel model, Map<Path, ProcessHandle> processes) {
+        Instant loaded = snapshot.server(model.name())
+                .map(server -> server.live().configLoadTime())
+                .flatMap(LiveProcesses::parseTime)
                 .orElse(null);
         if (loaded == null) {
             return Optional.empty();
         }
+        List<ServerProcess> candidates = new HostCopies(console.environment())
+                .find(model, loaded)
+                .map(List::of)
+                .orElseGet(() -> findLocal(target, model, processes));
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        CompiledServer server = CompiledServer.compile(target.backbone(), model, comparison.compiler());
         Object address = SettingChanges.read(server.configuration(), "").get("listen");
-        List<Running> found = processes.entrySet().stream()
-                .filter(entry -> entry.getKey().endsWith(name + ".conf"))
-                .flatMap(entry -> readPresent(entry.getKey())
+        List<Running> found = candidates.stream()
+                .flatMap(process -> readPresent(process.file())
                         .filter(settings -> Objects.equals(settings.get("listen"), address))
-                        .map(settings -> new Running(
-                                server,
-                                entry.getValue(),
-                                entry.getKey(),
-                                settings,
-                                OffsetDateTime.parse(loaded).toInstant()))
+                        .map(settings -> new Running(server, process, settings, loaded))
                         .stream())
                 .toList();
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }
 
-    private Stream<ClassifiedChange> findVariables(Running running) {
+    private static Optional<Instant> parseTime(String time) {
+        try {
+            return Optional.of(OffsetDateTime.parse(time).toInstant());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<ServerProcess> findLocal(
+            ResolvedTopology target, ServerModel model, Map<Path, ProcessHandle> processes) {
+        List<ServerProcess> named = processes.entrySet().stream()
+                .filter(entry -> entry.getKey().endsWith(model.name() + ".conf"))
+                .map(entry -> new ServerProcess(
+                        entry.getKey(),
+                        ProcessEnvironment.of(entry.getValue()).orElse(Map.of()),
+                        ProcessEnvironment.directoryOf(entry.getValue()).orElse(null)))
+                .toList();
+        return named.isEmpty()
+                        || target.source().lifecycle().kind() == Lifecycle.Kind.PROCESS
+                        || isThisMachine(model.host())
+                ? named
+                : List.of();
+    }
+
+    private static boolean isThisMachine(String host) {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private Set<String> findComparedVariables(Running running) {
         var names = new TreeSet<>(running.server().variables());
         running.settings().visit((parent, setting, value) -> {
             if (URL_SETTINGS.contains(setting) && value instanceof ConfBlock.UnresolvedVariable urls) {
                 names.remove(urls.variable());
             }
         });
-        Map<String, String> ofServer = ProcessEnvironment.of(running.process()).orElse(Map.of());
-        Map<String, String> here = console.environment();
-        return names.stream()
-                .filter(name -> here.containsKey(name)
-                        && ofServer.containsKey(name)
-                        && !Objects.equals(here.get(name), ofServer.get(name)))
+        names.retainAll(console.environment().keySet());
+        return names;
+    }
+
+    private Stream<ClassifiedChange> findVariables(Running running) {
+        Map<String, String> ofServer = running.process().variables();
+        return findComparedVariables(running).stream()
+                .filter(name -> ofServer.containsKey(name)
+                        && !Objects.equals(console.environment().get(name), ofServer.get(name)))
                 .map(name -> ClassifiedChange.ofInstalled(
                         SettingChange.changed(
                                 SettingChange.nameOfVariable(name), "(of the server)", "(of this command)"),
@@ -128,7 +189,7 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
                 .includes()
                 .forEach(path -> files.put(
                         path, running.file().resolveSibling("..").resolve(path).normalize()));
-        ProcessEnvironment.directoryOf(running.process())
+        Optional.ofNullable(running.process().directory())
                 .ifPresent(directory ->
                         running.server().files().forEach(path -> files.put(path, directory.resolve(path))));
         return files.entrySet().stream()

@@ -80,8 +80,9 @@ public final class ChangePlanner {
      * The result of planning.
      *
      * @param notices sentences for the operator that are not part of the plan, in the order in which to print them
+     * @param unseen the servers that the plan leaves unchanged without proof that they match the topology
      */
-    public record Result(PlanResult plan, List<String> notices) {}
+    public record Result(PlanResult plan, List<String> notices, List<ServerName> unseen) {}
 
     /**
      * What differs between the running cluster and the topology.
@@ -152,7 +153,10 @@ public final class ChangePlanner {
         Differences differences = findDifferences(previous, scope, baseline, removed);
         notices.addAll(baseline.notices());
 
-        List<ServerChange> allChanges = installed.addSecretChanges(differences.servers()).stream()
+        List<ServerChange> edited = previous instanceof PreviousConfiguration.Unknown
+                ? differences.servers()
+                : installed.addManualEdits(differences.servers(), comparison, snapshot, target);
+        List<ServerChange> allChanges = installed.addSecretChanges(edited, comparison, target).stream()
                 .filter(change -> !removed.contains(change.name()))
                 .toList();
         var reloads = new InsufficientReloads(target, snapshot, compileAccounts());
@@ -195,10 +199,11 @@ public final class ChangePlanner {
         List<ServerChange> planned = allChanges.stream()
                 .filter(change -> scenario.changes(change.name()))
                 .toList();
-        Optional<String> unchecked = baseline.describeUnchecked(planned);
+        List<ServerName> unseen = baseline.findUnseen(planned, installed);
+        Optional<String> unchecked = baseline.describeUnchecked(unseen);
         if (unchecked.isPresent() && result instanceof PlanResult.NothingToDo nothing) {
             String found = lost.isEmpty() ? "No differences from the topology were found." : nothing.why();
-            return resultOf(new PlanResult.NothingToDo(found + " " + unchecked.get()));
+            return new Result(new PlanResult.NothingToDo(found + " " + unchecked.get()), List.copyOf(notices), unseen);
         }
         if (result instanceof PlanResult.Planned) {
             unchecked.ifPresent(notices::add);
@@ -274,7 +279,7 @@ public final class ChangePlanner {
     }
 
     private Result resultOf(PlanResult plan) {
-        return new Result(plan, List.copyOf(notices));
+        return new Result(plan, List.copyOf(notices), List.of());
     }
 
     private static @Nullable ResolvedTopology topologyOf(PreviousConfiguration previous) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * What a driver has read from the hosts of running servers.
@@ -22,13 +23,36 @@ import java.util.TreeSet;
  * @param files the configurations of the declared servers whose hosts were inspected
  * @param secretChanges the variables and files whose content differs on this machine, by server
  * @param undeclared the running servers that the topology no longer has
+ * @param inspected the servers whose files and variables were both read
  */
 public record InstalledState(
         List<ServerConf> files,
         Map<ServerName, List<ServerChange.ClassifiedChange>> secretChanges,
-        List<Scenario.Former> undeclared) {
+        List<Scenario.Former> undeclared,
+        Set<ServerName> inspected) {
     /** For a driver that cannot inspect hosts. */
     public static final InstalledState UNKNOWN = new InstalledState(List.of(), Map.of(), List.of());
+
+    /** Creates the state of hosts that show the variables along with the files. */
+    public InstalledState(
+            List<ServerConf> files,
+            Map<ServerName, List<ServerChange.ClassifiedChange>> secretChanges,
+            List<Scenario.Former> undeclared) {
+        this(
+                files,
+                secretChanges,
+                undeclared,
+                files.stream().map(file -> new ServerName(file.name())).collect(Collectors.toSet()));
+    }
+
+    /** Returns the servers on which a manual edit or another secret would be missed: no digest and no host shows it. */
+    public List<ServerName> findUnseen(Map<ServerName, LiveMatch> matches) {
+        return matches.entrySet().stream()
+                .filter(match -> match.getValue().verdict() != LiveMatch.Verdict.CONFIRMED)
+                .map(Map.Entry::getKey)
+                .filter(server -> !inspected.contains(server))
+                .toList();
+    }
 
     /** Returns how each of the {@link #files} differs from the topology. */
     public Map<ServerName, ServerChange> compareFiles(TopologyComparison comparison, ResolvedTopology target) {
@@ -83,9 +107,26 @@ public record InstalledState(
         return loaded;
     }
 
-    List<ServerChange> addSecretChanges(List<ServerChange> changes) {
+    /** Adds the manual edits to the servers that a previous topology or other files show as unchanged. */
+    List<ServerChange> addManualEdits(
+            List<ServerChange> changes,
+            TopologyComparison comparison,
+            ClusterSnapshot snapshot,
+            ResolvedTopology target) {
+        Map<ServerName, List<ServerChange.ClassifiedChange>> edits = findManualEdits(comparison, snapshot, target);
         return changes.stream()
-                .map(change -> change.withSettings(secretChanges.getOrDefault(change.name(), List.of())))
+                .map(change -> change.effect() == ServerChange.Effect.NONE
+                        ? change.withSettings(edits.getOrDefault(change.name(), List.of()))
+                        : change)
+                .toList();
+    }
+
+    List<ServerChange> addSecretChanges(
+            List<ServerChange> changes, TopologyComparison comparison, ResolvedTopology target) {
+        var variables = new VariableEffects(comparison, target);
+        return changes.stream()
+                .map(change -> change.withSettings(
+                        variables.addTo(change.name(), secretChanges.getOrDefault(change.name(), List.of()))))
                 .toList();
     }
 
@@ -101,7 +142,7 @@ public record InstalledState(
             ServerChange ofFile = ofFiles.get(change.name());
             changes.add(ofFile == null ? change : change.withSettings(findUnreported(ofFile, change)));
         }
-        return reported.withInspectedServers(addSecretChanges(changes), ofFiles.keySet());
+        return reported.withInspectedServers(addSecretChanges(changes, comparison, target), inspected);
     }
 
     private static List<ServerChange.ClassifiedChange> findUnreported(ServerChange ofFile, ServerChange reported) {

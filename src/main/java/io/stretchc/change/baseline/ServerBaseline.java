@@ -23,8 +23,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -54,7 +54,7 @@ final class ServerBaseline {
     private final ResolvedTopology target;
     private final Map<ServerName, LiveMatch> againstTarget;
     private final SortedSet<ServerName> confirmed = new TreeSet<>();
-    private final SortedSet<ServerName> inspected = new TreeSet<>();
+    private final SortedSet<ServerName> withKnownDigest = new TreeSet<>();
     private final SortedSet<ServerName> contradicting = new TreeSet<>();
     private final SortedMap<String, List<ServerName>> onEarlierRevision = new TreeMap<>();
     private final Map<String, Optional<Candidate>> candidatesByRevision = new HashMap<>();
@@ -111,6 +111,9 @@ final class ServerBaseline {
         if (claimed == null) {
             return declared; // the server has joined since, and restarts with its configuration
         }
+        if (claimed.verdict() == Verdict.CONFIRMED) {
+            withKnownDigest.add(server);
+        }
         if (claimed.isProven()) {
             confirmed.add(server);
             return declared;
@@ -150,6 +153,9 @@ final class ServerBaseline {
         }
         if (!match.isProven() && change.effect().compareTo(declared.effect()) < 0) {
             return Optional.empty(); // a load time alone is too weak a reason to plan less
+        }
+        if (match.verdict() == Verdict.CONFIRMED) {
+            withKnownDigest.add(server);
         }
         onEarlierRevision
                 .computeIfAbsent(revision.get(), key -> new ArrayList<>())
@@ -205,7 +211,6 @@ final class ServerBaseline {
             } else {
                 changes.add(correctByFile(ofFile, byName.get(change.name().text())));
                 confirmed.add(change.name());
-                inspected.add(change.name());
             }
         }
         return changes;
@@ -231,6 +236,7 @@ final class ServerBaseline {
         if (runningDigest.isPresent() && file != null && file.digest() != null) {
             if (runningDigest.get().equals(file.digest())) {
                 confirmed.add(server);
+                withKnownDigest.add(server);
                 return declared;
             }
         } else if (file == null || snapshot.loadedFilesOf(server).equals(file.fingerprints())) {
@@ -268,30 +274,31 @@ final class ServerBaseline {
                 : contradicting.contains(server);
     }
 
-    /** Names the servers that stay unchanged although only a part of their configuration could be compared. */
-    Optional<String> describeUnchecked(Collection<ServerChange> changes) {
-        List<ServerName> unchanged = changes.stream()
-                .filter(change -> change.effect() == Effect.NONE && againstTarget.containsKey(change.name()))
+    /** Returns the servers that stay unchanged although only a part of their configuration could be compared. */
+    List<ServerName> findUnseen(Collection<ServerChange> changes, InstalledState installed) {
+        Set<ServerName> unchanged = changes.stream()
+                .filter(change -> change.effect() == Effect.NONE)
                 .map(ServerChange::name)
+                .collect(Collectors.toSet());
+        return installed.findUnseen(againstTarget).stream()
+                .filter(server -> unchanged.contains(server) && !withKnownDigest.contains(server))
                 .toList();
+    }
+
+    /** Says what was not compared on the servers of {@link #findUnseen}; empty without any. */
+    Optional<String> describeUnchecked(List<ServerName> unseen) {
         List<ServerName> names =
-                unchanged.stream().filter(name -> !confirmed.contains(name)).toList();
+                unseen.stream().filter(name -> !confirmed.contains(name)).toList();
         if (names.isEmpty()) {
-            return describeUncheckedSecrets(unchanged);
+            return unseen.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
+                    Not checked on %s: the values of secrets, and manual edits of the compiled files that
+                    [it has|they have] loaded.""", unseen));
         }
         String cause = target.source().acceptsOtherConfigurations()
                 ? "The topology accepts other configurations (IV108)."
                 : "The snapshot does not show which files they have loaded.";
         return Optional.of(Messages.format("""
                 Not checked on %s: users, permissions, secrets and other settings that servers do not report. %s""", names, cause));
-    }
-
-    private Optional<String> describeUncheckedSecrets(List<ServerName> unchanged) {
-        List<ServerName> names = unchanged.stream()
-                .filter(name -> !inspected.contains(name)
-                        && Objects.requireNonNull(againstTarget.get(name)).verdict() == Verdict.IDENTIFIED)
-                .toList();
-        return LiveMatch.describeUncheckedSecrets(names);
     }
 
     /** Returns what these servers run now, which {@code apply} checks before it replaces their configurations. */

@@ -69,7 +69,7 @@ public sealed interface IncompleteComparison extends Warning {
         public String text() {
             return Messages.format("""
                     Only the reported settings of %s were compared. Other settings may differ too, and may need a
-                    restart. To compare all settings, run `stretchc verify TOPOLOGY --config FILE`.""", Messages.quoteAfterNoun("server", servers));
+                    restart. To compare all settings, see `stretchc explain IV108`.""", Messages.quoteAfterNoun("server", servers));
         }
     }
 }

@@ -11,10 +11,8 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -128,12 +126,5 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
                                 ClaimLimit.addTo(compiled, server.live().usage().storageLimit()), accounts, environment)
                         .filter(digest -> digest.equals(server.live().configDigest()))
                         .isPresent();
-    }
-
-    /** Says what fingerprints do not show of these servers, whose files no driver has read; empty without any. */
-    public static Optional<String> describeUncheckedSecrets(List<ServerName> identified) {
-        return identified.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
-                        Not checked on %s: the values of secrets, and manual edits of the compiled files that
-                        [it has|they have] loaded.""", identified));
     }
 }

@@ -301,8 +301,12 @@ final class SnapshotComparison {
     /** Returns the warnings about what could not be compared. Call it after {@link #servers}. */
     List<Warning> warnings() {
         var warnings = new ArrayList<>(variableWarnings);
-        if (!partiallyCompared.isEmpty()) {
-            warnings.add(new IncompleteComparison.PartlyCompared(List.copyOf(partiallyCompared)));
+        var partial = new ArrayList<>(partiallyCompared);
+        if (after.source().acceptsOtherConfigurations()) {
+            partial.addAll(identified); // Without that entry, a command fails unless their hosts show the rest.
+        }
+        if (!partial.isEmpty()) {
+            warnings.add(new IncompleteComparison.PartlyCompared(List.copyOf(partial)));
         }
         return warnings;
     }

@@ -14,7 +14,6 @@ import io.stretchc.application.session.MissingReply;
 import io.stretchc.change.baseline.ChangePlanner;
 import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.diff.ChangeReview;
-import io.stretchc.change.diff.IncompleteComparison;
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.TopologyComparison;
@@ -43,7 +42,6 @@ import io.stretchc.render.diff.TextDiff;
 import io.stretchc.render.status.MirroredDriftView;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -155,21 +153,23 @@ public final class DriftCommand extends AbstractCommand {
                         declared.declaredVersion(),
                         SiteLossTables.ofObserved(desired, snapshot))
                 .withoutUnreachable(unreachable);
+        InstalledState installed = declared.hosts()
+                .map(hosts -> hosts.readInstalledState(snapshot))
+                .orElseGet(() -> new LiveProcesses(console, comparison, snapshot).read(declared));
+        TopologyDiff inspected = installed.addTo(reported, comparison, snapshot, desired);
         TopologyDiff diff = declared.hosts()
-                .map(hosts -> addHostDifferences(console, reported, hosts, snapshot, desired))
-                .orElseGet(() -> addProcessDifferences(console, reported, declared, snapshot, desired));
-        Optional<MissingReply> missing = MissingReply.find(declared, snapshot).or(() -> findUncompared(diff, desired));
+                .map(hosts -> addUnpreparedHosts(inspected, hosts, snapshot))
+                .orElse(inspected);
+        List<ServerName> unseen =
+                diff.hasDifferences() || declared.localCluster().isPresent()
+                        ? List.of()
+                        : installed.findUnseen(LiveMatch.of(comparison, snapshot, desired));
+        Optional<MissingReply> missing =
+                MissingReply.find(declared, snapshot).or(() -> MissingReply.ofUnseen(declared, unseen));
         if (missing.isPresent() && unreachable.isEmpty() && !diff.hasDifferences()) {
             throw missing.get().toFault();
         }
         return new Drift(diff, unreachable);
-    }
-
-    private static Optional<MissingReply> findUncompared(TopologyDiff diff, ResolvedTopology desired) {
-        boolean isPartial = diff.warnings().stream().anyMatch(IncompleteComparison.PartlyCompared.class::isInstance);
-        return isPartial && !desired.source().acceptsOtherConfigurations()
-                ? Optional.of(new MissingReply("the snapshot does not show which files the servers have loaded"))
-                : Optional.empty();
     }
 
     private ExitCode report(Console console, LiveTopology loaded, ClusterSnapshot snapshot) throws QueryFault {
@@ -202,41 +202,13 @@ public final class DriftCommand extends AbstractCommand {
         return diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 
-    private static TopologyDiff addProcessDifferences(
-            Console console,
-            TopologyDiff reported,
-            LiveTopology declared,
-            ClusterSnapshot snapshot,
-            ResolvedTopology desired) {
-        TopologyComparison comparison = Comparisons.of(console);
-        InstalledState installed = new LiveProcesses(console, comparison, snapshot).read(declared);
-        TopologyDiff diff = installed.addTo(reported, comparison, snapshot, desired);
-        if (!diff.hasDifferences() && declared.localCluster().isEmpty()) {
-            Set<ServerName> inspected = installed.findLoaded(snapshot);
-            LiveMatch.describeUncheckedSecrets(LiveMatch.of(comparison, snapshot, desired).entrySet().stream()
-                            .filter(match -> match.getValue().verdict() == LiveMatch.Verdict.IDENTIFIED)
-                            .map(Map.Entry::getKey)
-                            .filter(server -> !inspected.contains(server))
-                            .toList())
-                    .ifPresent(console::say);
-        }
-        return diff;
-    }
-
-    private static TopologyDiff addHostDifferences(
-            Console console,
-            TopologyDiff reported,
-            LiveHosts hosts,
-            ClusterSnapshot snapshot,
-            ResolvedTopology desired) {
+    private static TopologyDiff addUnpreparedHosts(TopologyDiff diff, LiveHosts hosts, ClusterSnapshot snapshot) {
         hosts.warnOfUnreachableHosts("only what their servers report was compared");
         List<ServerLocation> unprepared = Stream.concat(
                         snapshot.oldestVersion().stream().flatMap(version -> hosts.findOutdated(version).stream()),
                         hosts.inventory().findUnfencedLostServers().stream())
                 .toList();
-        return hosts.readInstalledState(snapshot)
-                .addTo(reported, Comparisons.of(console), snapshot, desired)
-                .withUnpreparedHosts(unprepared);
+        return diff.withUnpreparedHosts(unprepared);
     }
 
     private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot snapshot) {

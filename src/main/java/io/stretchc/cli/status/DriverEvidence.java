@@ -40,19 +40,20 @@ final class DriverEvidence {
 
     ConfigComparison addTo(ConfigComparison reported) {
         ResolvedTopology applied = ConfigChangeGoal.readAppliedTopology(console, declared);
-        if (applied != null) {
-            return addDifferences(reported, findChangesSince(applied));
+        if (declared.localCluster().isPresent()) {
+            // A lab writes the files and sets the variables of its servers itself.
+            ConfigComparison ofLab =
+                    reported.withInspected(reported.differences().keySet());
+            return applied == null ? ofLab : addDifferences(ofLab, findChangesSince(applied));
         }
         if (declared.hosts().isEmpty()) {
-            return addDifferences(
-                    reported,
-                    new LiveProcesses(console, comparison, snapshot)
-                            .read(declared)
-                            .secretChanges());
+            InstalledState running = new LiveProcesses(console, comparison, snapshot).read(declared);
+            return addDifferences(reported.withInspected(running.inspected()), running.secretChanges());
         }
         InstalledState installed = declared.hosts().get().readInstalledState(snapshot);
         return addDifferences(
-                addEquivalentFiles(reported, installed), installed.findManualEdits(comparison, snapshot, desired));
+                addEquivalentFiles(reported.withInspected(installed.inspected()), installed),
+                installed.findManualEdits(comparison, snapshot, desired));
     }
 
     /** The files of a lab lack the edits since a topology was last applied to it. */

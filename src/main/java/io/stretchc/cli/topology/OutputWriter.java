@@ -1,5 +1,6 @@
 package io.stretchc.cli.topology;
 
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.application.session.ExitCode;
@@ -9,6 +10,7 @@ import io.stretchc.compiler.files.FileChange;
 import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.SplitRisk;
 import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.topology.Lifecycle;
@@ -84,6 +86,9 @@ record OutputWriter(Console console, OutputOptions options) {
                 throw new OutputException(Code.FS102, message, "Give each cluster a different `cluster.name`.");
             }
             Job job = planJob(cluster, source, compiler.apply(topology), scope);
+            if (!options.checkOnly && job.changes().stream().anyMatch(FileChange::affectsSettings)) {
+                refuseSplitRisk(topology);
+            }
             if (!options.checkOnly
                     && !job.changes().isEmpty()
                     && topology.source().lifecycle().kind() == Lifecycle.Kind.PROCESS) {
@@ -92,6 +97,16 @@ record OutputWriter(Console console, OutputOptions options) {
             jobs.add(job);
         }
         return jobs;
+    }
+
+    /** Other tools may start new servers from these files, and nothing could stop the split then. */
+    private static void refuseSplitRisk(ResolvedTopology topology) {
+        SplitRisk.findUnaccepted(topology).ifPresent(risk -> {
+            throw new CommandExitException(ExitCode.REFUSED, Messages.format("""
+                    no files were written: `%s` risks split-brain at its first start
+
+                    Fix or accept the warning NW103 above.""", topology.name()));
+        });
     }
 
     /** Local processes read the compiled files themselves, so a rollback has no other source of what they have loaded. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,15 +24,14 @@ import org.jspecify.annotations.Nullable;
  *     could not be computed
  * @param fingerprints those of the compiled configurations, by the same paths
  * @param differences for each server that was compared, the settings that differ from its compiled configuration
- * @param coversAllSettings whether all settings were compared, or only those that servers report
+ * @param inspected the servers whose loaded files and variables were read, so that all their settings were compared
  */
 public record ConfigComparison(
         SortedMap<String, String> digests,
         Map<String, Fingerprints> fingerprints,
         Map<ServerName, List<String>> differences,
-        boolean coversAllSettings) {
-    public static final ConfigComparison UNKNOWN =
-            new ConfigComparison(new TreeMap<>(), Map.of(), Map.of(), /* coversAllSettings= */ false);
+        Set<ServerName> inspected) {
+    public static final ConfigComparison UNKNOWN = new ConfigComparison(new TreeMap<>(), Map.of(), Map.of(), Set.of());
     private static final int SHORT_DIGEST_LENGTH = "sha256:".length() + 12;
 
     /**
@@ -96,7 +96,7 @@ public record ConfigComparison(
                     "The server has loaded another version of %s than the one that the topology compiles to.",
                     otherFiles));
         }
-        if (runningDigest == null || expectedDigest == null || (coversAllSettings && differingSettings != null)) {
+        if (runningDigest == null || expectedDigest == null) {
             return Optional.empty();
         }
         String hint = differingSettings == null
@@ -122,14 +122,18 @@ public record ConfigComparison(
                             .distinct()
                             .toList());
         });
-        return new ConfigComparison(validDigests, fingerprints, all, coversAllSettings);
+        return new ConfigComparison(validDigests, fingerprints, all, inspected);
+    }
+
+    public ConfigComparison withInspected(Set<ServerName> servers) {
+        return new ConfigComparison(digests, fingerprints, differences, servers);
     }
 
     /** Accepts a digest as that of a server's compiled configuration, unless another one is known. */
     public ConfigComparison withDigest(ServerModel server, String digest) {
         var all = new TreeMap<>(digests);
         all.putIfAbsent(server.configPath(), digest);
-        return new ConfigComparison(all, fingerprints, differences, coversAllSettings);
+        return new ConfigComparison(all, fingerprints, differences, inspected);
     }
 
     private static String replacementPathOf(ServerModel server) {

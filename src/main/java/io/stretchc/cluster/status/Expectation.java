@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 public enum Expectation {
     /** Every server runs, and streams and leaders are where the topology prefers them. */
     FULLY_CONVERGED(Invariant::isEstablishedByPlans),
+    /** Like {@link #FULLY_CONVERGED}, and the new meta group includes the clusters behind the gateways. */
+    DEPLOYED(Invariant::isEstablishedByPlans),
     /** Lost servers are back, and streams have left their fallbacks. Edits of the topology are left to the next plan. */
     FAILED_BACK(i -> i.isEstablishedByPlans() && i != IV107 && i != IV109),
     /** Every server runs the new version. Streams and tags are unchanged, so a drained site stays drained. */
@@ -64,6 +66,14 @@ public enum Expectation {
         // Applications can create a stream with its quorum in one site at any time, which must not fail a plan. The
         // steps that spread the streams of the plan have their own postconditions.
         this.isExpected = isExpected.and(invariant -> invariant != Invariant.IV213);
+    }
+
+    /** The snapshots of a run lack the settings, without which the health checks skip the gateways. */
+    private Stream<String> describeSplit(CheckContext context) {
+        return this == DEPLOYED
+                ? LinkChecks.describeClustersLeftOut(context).stream()
+                        .map(text -> Invariant.IV404.describeViolation(FindingCollector.META_GROUP, text))
+                : Stream.empty();
     }
 
     private boolean leavesEditsToNextPlan() {
@@ -102,7 +112,9 @@ public enum Expectation {
                 .filter(f -> !isExempt.test(f))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
                 .map(f -> f.invariant().describeViolation(f.subject(), f.text()));
-        return Stream.concat(violations, describeUnknown(new Evidence(context.snapshot()).ofConnectedServers()))
+        return Stream.concat(
+                        Stream.concat(violations, describeSplit(context)),
+                        describeUnknown(new Evidence(context.snapshot()).ofConnectedServers()))
                 .toList();
     }
 

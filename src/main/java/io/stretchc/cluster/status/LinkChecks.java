@@ -3,10 +3,12 @@ package io.stretchc.cluster.status;
 import static io.stretchc.cluster.status.FindingCollector.SERVERS;
 import static io.stretchc.cluster.status.Invariant.IV402;
 import static io.stretchc.cluster.status.Invariant.IV404;
+import static io.stretchc.cluster.status.ProblemKind.CLUSTER_LEFT_OUT;
 import static io.stretchc.cluster.status.ProblemKind.LINK_LOST;
 import static io.stretchc.cluster.status.ProblemKind.ROUTE_MISSING;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -16,6 +18,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -127,6 +130,39 @@ final class LinkChecks {
             String text = "The gateway to cluster " + Messages.quote(cluster) + " is disconnected on";
             findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
+        if (!linksByServer.isEmpty()) {
+            describeClustersLeftOut(context)
+                    .forEach(text -> findings.addClusterProblem(
+                            IV404, CLUSTER_LEFT_OUT, FindingCollector.META_GROUP, linksByServer.keySet(), "%s", text));
+        }
+    }
+
+    /** Describes each cluster of another topology that is not connected, and that may have a meta group of its own. */
+    static List<String> describeClustersLeftOut(CheckContext context) {
+        Collection<Links> links = linksByServer(context).values();
+        return context.declaredCluster().externalGateways().stream()
+                .map(GatewaySpec.Remote::name)
+                .filter(cluster ->
+                        links.stream().noneMatch(ofServer -> ofServer.gateways().contains(cluster)))
+                .filter(cluster -> isOutsideMetaGroup(context, cluster))
+                .map(cluster -> Messages.format("""
+                        The meta group may be split: it has a leader, but no peer in cluster `%s`. If that cluster has
+                        its own leader, one side loses its streams when the gateway connects. Back up the streams of
+                        both with `stretchc backup` first.""", cluster))
+                .toList();
+    }
+
+    /** A cluster that is only down or partitioned still has its peers, which do not respond. */
+    private static boolean isOutsideMetaGroup(CheckContext context, String cluster) {
+        MetaGroup meta = context.snapshot().meta();
+        MembershipView membership = context.membership();
+        return meta.live().leader() != null
+                && membership.partners().stream()
+                        .noneMatch(server -> server.cluster().equals(cluster))
+                && meta.members().size() >= meta.size()
+                && meta.members().stream()
+                        .allMatch(member -> membership.isPartner(member)
+                                || context.topology().everyName().stream().anyMatch(member::is));
     }
 
     static void checkLeafNodes(CheckContext context, FindingCollector findings) {

@@ -105,6 +105,8 @@ public enum ProblemKind {
 
     @JsonProperty("meta_split")
     META_SPLIT(Scope.CLUSTER, Severity.ERROR, "two meta leaders"),
+    @JsonProperty("cluster_left_out")
+    CLUSTER_LEFT_OUT(Scope.CLUSTER, Severity.ERROR, "cluster missing from the meta group"),
     @JsonProperty("meta_leaderless")
     META_LEADERLESS(Scope.CLUSTER, Severity.ERROR, "no meta leader"),
     @JsonProperty("server_double")

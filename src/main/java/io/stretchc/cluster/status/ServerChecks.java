@@ -236,14 +236,14 @@ final class ServerChecks {
 
     /**
      * Compares the running configurations with the compiled ones. Servers report a digest of their configuration from
-     * nats-server 2.11 on. Without a digest of both configurations, fingerprints and the known settings are compared.
+     * nats-server 2.11 on. Without a digest of both configurations, a match needs the fingerprints and the files of a host.
      */
     static void checkConfigurations(CheckContext context, FindingCollector findings) {
         ConfigComparison comparison = context.configurations();
         var unknown = new ArrayList<ServerName>();
         var unidentified = new ArrayList<ServerName>();
         var unrecorded = new ArrayList<ServerName>();
-        var withoutDigest = new ArrayList<ServerName>();
+        var unseen = new ArrayList<ServerName>();
         for (ServerState server : context.membership().responding()) {
             ServerModel model = context.membership().declarationOf(server).orElse(null);
             if (model == null || comparison.hasCompiledDigest(model, server)) {
@@ -255,23 +255,24 @@ final class ServerChecks {
                         IV108, SETTINGS_DIFFER, subject(server), List.of(server.name()), "%s", difference.get());
             } else if (!comparison.differences().containsKey(server.name())) {
                 unknown.add(server.name());
-            } else if (server.live().loadedFiles().identify(comparison.compiledFingerprints(model))) {
-                withoutDigest.add(server.name());
-            } else if (!comparison.coversAllSettings()) {
+            } else if (!server.live().loadedFiles().identify(comparison.compiledFingerprints(model))) {
                 (server.live().fingerprints() == null ? unrecorded : unidentified).add(server.name());
-            } else if (server.live().configDigest() == null) {
-                findings.addNotChecked(IV108, "whether servers without a digest have loaded the files of `--config`");
+            } else if (!comparison.inspected().contains(server.name())) {
+                unseen.add(server.name());
             }
         }
-        if (!withoutDigest.isEmpty() && !comparison.coversAllSettings()) {
-            findings.addNotChecked(
-                    IV108, "the values of secrets, and manual edits of compiled files, on %s", withoutDigest);
+        if (!unseen.isEmpty()) {
+            findings.addUnknown(
+                    IV108,
+                    SERVERS,
+                    "No difference was found, but %s. %s",
+                    UnseenSettings.describe(unseen),
+                    UnseenSettings.REMEDY);
         }
         if (!unidentified.isEmpty()) {
             findings.addUnknown(IV108, SERVERS, """
                     Users, permissions and other settings may differ on %s, which [does|do] not report the fingerprints
-                    of compiled files. Run `stretchc plan` and `stretchc apply` to reload [it|them], or pass
-                    [its|their] files with `--config`.""", unidentified);
+                    of compiled files. Run `stretchc plan` and `stretchc apply` to reload [it|them].""", unidentified);
         }
         if (!unrecorded.isEmpty()) {
             findings.addUnknown(

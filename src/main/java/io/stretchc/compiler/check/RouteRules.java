@@ -6,6 +6,7 @@ import io.stretchc.compiler.resolve.GatewayUrls;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.SplitRisk;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
@@ -15,15 +16,12 @@ import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Checks the number of routes, which also determines the {@link FirstElection}. With too few routes, two parts of a new
  * cluster could each elect a leader; with many gateway addresses, no leader is elected before other clusters vote.
  */
 final class RouteRules implements Rule {
-    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
-
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
@@ -38,7 +36,15 @@ final class RouteRules implements Rule {
                     .map(server -> Addresses.of(cluster, server))
                     .sorted(Comparator.comparingInt(Addresses::expectedPeers))
                     .toList();
-            checkSplitBrainAtFirstStart(cluster, all.get(0), diagnostics);
+            SplitRisk.find(cluster)
+                    .ifPresentOrElse(
+                            risk -> diagnostics.add(
+                                    Code.NW103,
+                                    SuperClusterRules.pathOfGateways(diagnostics),
+                                    "%s\n\n%s",
+                                    risk.describe(),
+                                    risk.remedy()),
+                            () -> checkSplitBrainAtFirstStart(cluster, all.get(0), diagnostics));
             checkFirstElectionPossible(cluster, all.get(all.size() - 1), diagnostics);
             checkRepeatedNames(cluster, firstServers, diagnostics);
         }
@@ -57,14 +63,11 @@ final class RouteRules implements Rule {
     }
 
     private static void checkSplitBrainAtFirstStart(ClusterModel cluster, Addresses listed, Diagnostics diagnostics) {
-        int addresses = listed.gateways();
         int expectedPeers = listed.expectedPeers();
         int voters = cluster.voters().size();
         var election = new FirstElection(cluster.version());
         int votesNeeded = election.votesNeeded(expectedPeers);
         if (voters > 2 && !Quorum.isReached(votesNeeded, voters)) {
-            String seeds = listed.routes() + " seed routes"
-                    + (addresses == 0 ? "" : " and " + addresses + " gateway addresses");
             int quorum = Quorum.of(voters);
             int safeRoutes = election.safeAddresses(voters, 0);
             Path path = cluster.path().child("routes");
@@ -72,18 +75,17 @@ final class RouteRules implements Rule {
                     Code.NW103,
                     path,
                     """
-                    Cluster `%s` risks split-brain at its first start. With %s, a new server expects %s peers and %s
-                    votes elect a leader, so two groups of the %s servers could each elect one.
+                    Cluster `%s` risks split-brain at its first start. With %s seed routes, a new server expects %s peers
+                    and %s votes elect a leader, so two groups of the %s servers could each elect one.
 
-                    Start the first %s servers one site at a time, or use at least %s %s.""",
+                    Start the first %s servers one site at a time, or use at least %s seed routes.""",
                     cluster.name(),
-                    seeds,
+                    listed.routes(),
                     expectedPeers,
                     votesNeeded,
                     voters,
                     quorum,
-                    safeRoutes,
-                    cluster.isSuperCluster() ? "seed routes and gateway addresses together" : "seed routes");
+                    safeRoutes);
         }
     }
 
@@ -139,7 +141,7 @@ final class RouteRules implements Rule {
         List<String> names = servers.stream()
                 .flatMap(server -> new GatewayUrls(cluster, server).repeatedAddresses().stream())
                 .map(HostPort::parseHost)
-                .filter(host -> !IP_ADDRESS.matcher(host).matches())
+                .filter(host -> !HostPort.isIpAddress(host))
                 .distinct()
                 .toList();
         if (!names.isEmpty() && (version == null || !ServerFact.GATEWAY_NAMES_COUNT_ONCE.isTrueFor(version))) {

@@ -1,5 +1,8 @@
 package io.stretchc.compiler.files;
 
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.files.OutputException.Obstacle;
 import io.stretchc.language.diag.Code;
@@ -23,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -76,8 +80,8 @@ public record OutputDirectory(Path root, String topology) {
     }
 
     /**
-     * Leaves out the fingerprints that existing configurations lack, so that an upgrade of stretchc alone changes no
-     * deployed setting. {@code apply} adds them to the files that it deploys.
+     * Leaves out the fingerprints that an otherwise unchanged configuration lacks, so that an upgrade of stretchc alone
+     * changes no deployed setting. {@code apply} adds them to the files that it deploys.
      */
     private SortedMap<String, String> withoutNewFingerprints(SortedMap<String, String> compiled) {
         var files = new TreeMap<>(compiled);
@@ -85,10 +89,23 @@ public record OutputDirectory(Path root, String topology) {
             String before = path.endsWith(".conf") ? readQuietly(path) : null;
             boolean lacksThem = before != null
                     && before.startsWith(GENERATED_HEADER)
-                    && Fingerprints.inText(before).isEmpty();
+                    && Fingerprints.inText(before).isEmpty()
+                    && readSettings(before).equals(readSettings(text));
             return lacksThem ? Fingerprints.NONE.restrict(text) : text;
         });
         return files;
+    }
+
+    /** Parses a configuration without its tags, which plans edit; empty if it is invalid. */
+    private static Optional<ConfBlock> readSettings(String text) {
+        try {
+            ConfBlock settings =
+                    ConfReader.forCompiled("", variable -> null).read("", Fingerprints.NONE.restrict(text));
+            settings.remove("server_tags");
+            return Optional.of(settings);
+        } catch (ConfException e) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -19,9 +20,11 @@ public final class GatewayUrls {
 
     private final Map<String, List<String>> urlsByCluster = new LinkedHashMap<>();
     private final int declaredUrls;
+    private final List<GatewaySpec.Remote> remotes;
+    private final int safeAddresses;
 
     public GatewayUrls(ClusterModel cluster, ServerModel server) {
-        List<GatewaySpec.Remote> remotes = cluster.gatewaysOf(server).stream()
+        remotes = cluster.gatewaysOf(server).stream()
                 .filter(remote -> !remote.name().equals(server.cluster()))
                 .toList();
         int declared = 0;
@@ -38,6 +41,7 @@ public final class GatewayUrls {
                 .count();
         int safe = new FirstElection(cluster.version())
                 .safeAddresses(cluster.voters().size(), externalClusters);
+        safeAddresses = safe;
         int missing =
                 safe - FirstElection.expectedPeers(cluster.routesOf(server).size() + count());
         for (int round = 0; round < safe && missing > 0; round++) {
@@ -82,6 +86,41 @@ public final class GatewayUrls {
     public int count() {
         return declaredUrls
                 + urlsByCluster.values().stream().mapToInt(List::size).sum();
+    }
+
+    /** Returns the number of routes and URLs with which the server elects no leader apart from the other clusters. */
+    int safeAddresses() {
+        return safeAddresses;
+    }
+
+    /** Returns the host of each counted URL that needs a DNS record. The {@code hosts} stand for a URL in a variable. */
+    List<String> hostNames() {
+        var names = new ArrayList<String>();
+        for (GatewaySpec.Remote remote : remotes) {
+            if (remote.urls() instanceof Setting.Sequence urls) {
+                urls.items().forEach(url -> findName(url, remote).ifPresent(names::add));
+            } else {
+                of(remote).forEach(url -> findName(url).ifPresent(names::add));
+            }
+        }
+        return names;
+    }
+
+    private static Optional<String> findName(Setting url, GatewaySpec.Remote remote) {
+        if (url instanceof Setting.Text text) {
+            return findName(text.value());
+        }
+        return remote.hosts().isEmpty()
+                ? Optional.of(remote.name())
+                : remote.hosts().stream()
+                        .flatMap(host -> findName(host).stream())
+                        .findFirst();
+    }
+
+    private static Optional<String> findName(String url) {
+        String address = withoutRepetition(url).replaceFirst("^(.*@|\\w+://)", "");
+        return Optional.of(HostPort.parseHost(address))
+                .filter(host -> !HostPort.isIpAddress(host) && !HostPort.isLoopback(host));
     }
 
     /** Returns the addresses that are listed more than once. */

@@ -19,6 +19,10 @@ public record HostPort(String host, int port) {
         return port.matches("\\d{1,5}") ? Long.valueOf(port) : null;
     }
 
+    public static boolean isIpAddress(String host) {
+        return host.matches("[0-9.]+|.*:.*");
+    }
+
     public static boolean isLoopback(String host) {
         return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
     }

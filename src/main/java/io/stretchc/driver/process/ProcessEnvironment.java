@@ -26,9 +26,14 @@ public final class ProcessEnvironment {
 
     /** Returns empty if the system does not show them: without {@code /proc}, or for a process of another user. */
     public static Optional<Map<String, String>> of(ProcessHandle process) {
+        return read(Path.of("/proc", String.valueOf(process.pid()), "environ"));
+    }
+
+    /** Reads the variables from a file in the format of {@code /proc}; empty if it cannot be read, or has none. */
+    public static Optional<Map<String, String>> read(Path environ) {
         String entries;
         try {
-            entries = new String(Files.readAllBytes(Path.of("/proc", String.valueOf(process.pid()), "environ")), UTF_8);
+            entries = new String(Files.readAllBytes(environ), UTF_8);
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -63,7 +63,7 @@ public enum Code {
     AC112(WARNING, "A single MQTT user keeps the server from starting"),
     NW101(ERROR, "Port conflict"),
     NW102(ERROR, "Missing gateway or leaf port"),
-    NW103(WARNING, "Too few seed routes for a safe first start"),
+    NW103(WARNING, "Too few routes or gateway addresses for a safe first start"),
     NW104(ERROR, "Invalid address"),
     NW105(ERROR, "Shared store directory"),
     NW106(ERROR, "Leaf cluster cannot connect"),

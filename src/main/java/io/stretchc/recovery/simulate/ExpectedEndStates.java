@@ -242,7 +242,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
     public ExpectedEndState start(Scenario.Start starting) {
         expectPeers(ServerGoal.RUNS);
         return starting.isFirstDeployment()
-                ? endState(NO_STANDBY, FullyReplicated.ALL, Expectation.FULLY_CONVERGED)
+                ? endState(NO_STANDBY, FullyReplicated.ALL, Expectation.DEPLOYED)
                 : endState(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);
     }
 

@@ -8,6 +8,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cli.Main;
+import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -100,6 +101,23 @@ class CompiledFilesTest {
 
         assertThat(List.of(Files.readString(accounts), Files.readString(server)))
                 .isEqualTo(complete);
+    }
+
+    @Test
+    void compileAddsFingerprintsOnlyToFilesThatChangeAnyway() throws IOException, OutputException {
+        Path accounts = work.resolve("STRETCH/accounts.conf");
+        Path server = work.resolve("STRETCH/servers/us_1.conf");
+        var compiled = new TreeMap<>(
+                Map.of("accounts.conf", Files.readString(accounts), "servers/us_1.conf", Files.readString(server)));
+        editFile("STRETCH/servers/us_1.conf", "Server_Tags: .*\\n", "");
+        editFile("STRETCH/accounts.conf", "Server_TAGS: .*\\n", "");
+        editFile("STRETCH/accounts.conf", "user: \"acc1\"", "user: \"former\"");
+
+        OutputDirectory directory = files().directory();
+        directory.apply(directory.findChanges(compiled));
+
+        assertThat(accounts).content().contains("_stretchc.accounts");
+        assertThat(server).content().doesNotContain("_stretchc.");
     }
 
     private void editFile(String file, String what, String to) throws IOException {

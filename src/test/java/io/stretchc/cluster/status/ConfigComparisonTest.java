@@ -8,6 +8,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -27,10 +28,7 @@ class ConfigComparisonTest {
         ClusterFixture cluster = ClusterFixture.healthy();
         cluster.server(SERVER.name().text()).fingerprints = tags(server, accounts);
         var comparison = new ConfigComparison(
-                new TreeMap<>(),
-                Map.of(SERVER.configPath(), new Fingerprints(tags(NEW, NEW))),
-                Map.of(),
-                /* coversAllSettings= */ false);
+                new TreeMap<>(), Map.of(SERVER.configPath(), new Fingerprints(tags(NEW, NEW))), Map.of(), Set.of());
         return comparison.describeUnloadedFiles(
                 SERVER, cluster.snapshot().server(SERVER.name()).orElseThrow());
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -609,7 +610,7 @@ final class HealthChecksTest {
                 world.snapshot(),
                 null,
                 null,
-                new ConfigComparison(digests, Map.of(), Map.of(), /* coversAllSettings= */ false)));
+                new ConfigComparison(digests, Map.of(), Map.of(), Set.of())));
 
         assertViolated(
                 findings,
@@ -631,10 +632,9 @@ final class HealthChecksTest {
         ClusterFixture world = ClusterFixture.healthy();
         var differences = new HashMap<ServerName, List<String>>();
         ClusterFixture.TOPOLOGY.backbone().servers().forEach(s -> differences.put(s.name(), List.of()));
-        var same = new ConfigComparison(
-                new TreeMap<>(), Map.of(), Map.copyOf(differences), /* coversAllSettings= */ false);
+        var same = new ConfigComparison(new TreeMap<>(), Map.of(), Map.copyOf(differences), Set.of());
         differences.put(new ServerName("us_1"), List.of("max_payload", "cluster.pool_size"));
-        var other = new ConfigComparison(new TreeMap<>(), Map.of(), differences, /* coversAllSettings= */ true);
+        var other = new ConfigComparison(new TreeMap<>(), Map.of(), differences, Set.of());
 
         assertThat(invariants(evaluate(world, same), Verdict.UNKNOWN)).contains(Invariant.IV108);
         assertThat(invariants(evaluate(world, other), Verdict.BROKEN)).containsExactly(Invariant.IV108);

@@ -70,8 +70,7 @@ final class IntendedStateTest {
 
     private static List<Invariant> findUnexpected(
             ClusterFixture world, List<String> differingSettings, List<ServerName> removed) {
-        var configurations = new ConfigComparison(
-                new TreeMap<>(), Map.of(), Map.of(US_3, differingSettings), /* coversAllSettings= */ false);
+        var configurations = new ConfigComparison(new TreeMap<>(), Map.of(), Map.of(US_3, differingSettings), Set.of());
         var context = new CheckContext(LostSite.RICH, world.snapshot(), null, null, configurations);
         List<Finding> findings = HealthChecks.evaluateInvariants(context);
         Set<Finding> expected = StatusReader.findExpected(context, findings, removed);

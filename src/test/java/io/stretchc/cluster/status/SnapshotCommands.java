@@ -28,7 +28,8 @@ record SnapshotCommands(Path directory) {
         Invocation result = run(command);
 
         // The fixtures lack the settings and routes of their servers, without which nothing is verified.
-        boolean isUnverified = result.out().contains(" 0 failed") && result.exit() == ExitCode.DIFFERENT.number();
+        boolean isUnverified = (result.out().contains(" 0 failed") && result.exit() == ExitCode.DIFFERENT.number())
+                || (result.err().contains("explain IV108") && result.exit() == ExitCode.UNREACHABLE.number());
         assertThat(isUnverified ? 0 : result.exit())
                 .as("%s: %s", command, result.err())
                 .isZero();

@@ -37,11 +37,12 @@ class SeedRoutesTest {
     @Test
     void gatewayAddressesCountLikeRoutesTowardsExpectedPeers() {
         String gateway =
-                "gateway: { clusters: [{ name: OTHER, hosts: [a:1], urls: [nats://a:1, nats://b:1, nats://c:1] }, { name: C, hosts: [d:1] }] }";
+                "gateway: { clusters: [{ name: OTHER, hosts: [a:1], urls: [%s] }, { name: C, hosts: [d:1] }] }";
 
-        assertThat(Findings.of(topology("2.11.17", 5, 2, gateway), Code.NW103)).isEmpty();
-        assertThat(Findings.valuesOfOnly(topology("2.11.17", 9, 2, gateway), Code.NW103))
-                .contains("2", "3", "5");
+        assertThat(Findings.of(topology("2.14.2", 3, 2, gateway.formatted("nats://a:1, nats://b:1")), Code.NW103))
+                .isEmpty();
+        assertThat(Findings.valuesOfOnly(topology("2.14.2", 3, 2, gateway.formatted("nats://a:1")), Code.NW103))
+                .contains("3", "4");
     }
 
     private static List<String> remedyValues(String version, int servers, int seeds) {
