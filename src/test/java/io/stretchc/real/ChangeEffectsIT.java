@@ -62,7 +62,7 @@ final class ChangeEffectsIT {
 
     private static boolean isMeasuredOn(String version, Batch batch) {
         if (version.equals(OLDEST)) {
-            return !batch.options().contains("harmful");
+            return !batch.options().contains("newest_only");
         }
         return version.equals(NEWEST) || batch.options().contains("by_version");
     }

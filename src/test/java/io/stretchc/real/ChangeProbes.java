@@ -3,7 +3,6 @@ package io.stretchc.real;
 import io.stretchc.Topologies;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.recovery.plan.context.Lists;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,10 +111,10 @@ record ChangeProbes(List<Batch> batches, Map<Pattern, String> unmeasurable) {
                 }
                 case "with" -> section.setup().addAll(parseEdits(rest));
                 case "change" -> section.probes().addAll(parseProbes(null, rest));
-                case "alone", "harmful" ->
+                case "alone" ->
                     batches.add(new Batch(
                             section.name() + "/" + words[1],
-                            Lists.concat(section.options(), List.of(words[0])),
+                            section.options(),
                             section.setup(),
                             parseProbes(words[1], words[2])));
                 default -> throw new IllegalArgumentException(written);
