@@ -52,8 +52,7 @@ final class AccountReloadIT {
     private final SortedMap<String, String> results = new TreeMap<>();
 
     static List<String> versions() {
-        String selected = System.getProperty("reload.version");
-        return selected == null ? ReloadTableFile.VERSIONS : List.of(selected);
+        return ReloadTableFile.selectedVersions();
     }
 
     @ParameterizedTest

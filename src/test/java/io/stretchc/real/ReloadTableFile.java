@@ -70,14 +70,24 @@ final class ReloadTableFile {
                 });
     }
 
-    /** Checks the reloads of server settings. Each answer is a result, which a reason may follow. */
-    void assertServerRows(Map<String, List<String>> answers) {
-        clearReloads(key -> !isAccountRow(key));
+    /** Returns the versions whose reloads are measured: that of {@code -Dreload.version}, or else all. */
+    static List<String> selectedVersions() {
+        String selected = System.getProperty("reload.version");
+        return selected == null ? VERSIONS : List.of(selected);
+    }
+
+    /**
+     * Checks the reloads of server settings. Each has an answer for each of the versions: a result, which a reason may
+     * follow. The reason in the table is that of the newest version with one, so it takes all versions to check it.
+     */
+    void assertServerRows(List<String> versions, Map<String, List<String>> answers) {
+        boolean hasAllVersions = versions.equals(VERSIONS);
+        clearReloads(key -> !isAccountRow(key) && (hasAllVersions || !answers.containsKey(key)));
         answers.forEach((key, cells) -> {
             for (int column = 0; column < cells.size(); column++) {
                 String[] answer = cells.get(column).split(" ", 2);
-                row(key).set(column, answer[0]);
-                if (answer.length > 1) {
+                row(key).set(VERSIONS.indexOf(versions.get(column)), answer[0]);
+                if (answer.length > 1 && hasAllVersions) {
                     row(key).set(RELOAD_NOTE, answer[1]);
                 }
             }

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Changes each setting of a running nats-server and reloads it, on each version. The results are the table on which
- * {@code diff} relies; {@code -Dgolden=write} rewrites it. {@link AccountReloadIT} measures the settings of accounts.
+ * {@code diff} relies; {@code -Dgolden=write} rewrites it, and {@code -Dreload.version=V} selects one version. {@link
+ * AccountReloadIT} measures the settings of accounts.
  */
 @Tag("long")
 @Tag("settings")
@@ -78,7 +79,8 @@ final class ReloadTableIT {
         Map<String, Change> changes = changes();
         var answers = new TreeMap<String, List<String>>();
         changes.keySet().forEach(k -> answers.put(k, new ArrayList<>()));
-        for (String version : VERSIONS) {
+        List<String> versions = ReloadTableFile.selectedVersions();
+        for (String version : versions) {
             try (var asked = new ReloadedServer(Binaries.of(version), home)) {
                 for (Map.Entry<String, Change> change : changes.entrySet()) {
                     answers.getOrDefault(change.getKey(), List.of()).add(asked.reload(change.getValue()));
@@ -86,7 +88,7 @@ final class ReloadTableIT {
             }
         }
 
-        new ReloadTableFile().assertServerRows(answers);
+        new ReloadTableFile().assertServerRows(versions, answers);
     }
 
     /**
