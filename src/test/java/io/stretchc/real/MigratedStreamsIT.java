@@ -75,16 +75,17 @@ final class MigratedStreamsIT {
         RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN + DECLARED);
 
         cluster.assertDiffAdvises(mirrored + DECLARED, NEW_CLUSTER);
-        RefusedDeployment pair = moveToNewCluster(cluster, mirrored, "mirrored");
-        pair.assertDiffAdvises(PLAIN + DECLARED, NEW_CLUSTER);
-        moveToNewCluster(pair, PLAIN, "single").assertClientsContinue(1, "app");
-    }
+        cluster.backUp();
+        cluster.stopAll();
+        var pair = new RefusedDeployment(home.resolve("mirrored"), STREAMS);
+        pair.deployMirrored(mirrored);
+        pair.restore(cluster.file("backups"), "--in-site", "east");
+        pair.deployMirrored(mirrored + DECLARED);
 
-    private RefusedDeployment moveToNewCluster(RefusedDeployment old, String topology, String directory)
-            throws IOException {
-        old.backUp();
-        old.stopAll();
-        return deployAndRestore(old.file("backups"), topology, directory);
+        pair.assertDiffAdvises(PLAIN + DECLARED, NEW_CLUSTER);
+        pair.backUp("--in-site", "east");
+        pair.stopAll();
+        deployAndRestore(pair.file("backups"), PLAIN, "single").assertClientsContinue(1, "app");
     }
 
     private RefusedDeployment deployAndRestore(Path backups, String topology, String directory) throws IOException {

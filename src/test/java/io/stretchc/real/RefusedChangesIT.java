@@ -97,7 +97,8 @@ final class RefusedChangesIT {
         cluster.assertRefused(withRoutes(seeds + ", " + ROUTE_USER), "Apply `routes.mode: full_mesh` first");
         cluster.change(withRoutes("mode: full_mesh"));
         cluster.change(withRoutes("mode: full_mesh, " + ROUTE_USER));
-        cluster.change(withRoutes(seeds + ", " + ROUTE_USER));
+        cluster.converge(withRoutes(seeds + ", " + ROUTE_USER));
+        cluster.planAndApply("--restart");
 
         cluster.assertClientsContinue(1, "app");
     }
@@ -191,6 +192,7 @@ final class RefusedChangesIT {
         cluster.assertRefused(routing, "remove the servers from the topology");
         String unplaced = "streams: [{ name: R1, account: APP, subjects: [R1], replicas: 1 }]\n";
         cluster.change(PLAIN + unplaced);
+        Files.move(cluster.file("stores/n4"), cluster.file("n4.old"));
         cluster.change(routing + unplaced);
 
         cluster.assertClientsContinue(4, "app");

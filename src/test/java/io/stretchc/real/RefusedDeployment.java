@@ -130,6 +130,15 @@ final class RefusedDeployment extends Operator {
         planAndApply();
     }
 
+    /** Plans and applies a topology of mirrored clusters, whose plans have stages. */
+    void deployMirrored(String topology) throws IOException {
+        compile(topology);
+        for (List<String> command : List.of(List.of("plan", TOPOLOGY, "-o", PLAN), List.of("apply", PLAN, "--yes"))) {
+            CommandRun run = run(command.toArray(String[]::new));
+            assertThat(run.code()).as("%s", run).isZero();
+        }
+    }
+
     void change(String topology) throws IOException {
         Files.copy(file(TOPOLOGY), file(PREVIOUS), StandardCopyOption.REPLACE_EXISTING);
         compile(topology);
@@ -150,8 +159,8 @@ final class RefusedDeployment extends Operator {
         succeed(List.of("compile", path(TOPOLOGY), "--out", path("out")));
     }
 
-    void backUp() {
-        succeed(List.of("backup", path(TOPOLOGY), "--out", path("backups")));
+    void backUp(String... options) {
+        succeed(Lists.concat(List.of("backup", path(TOPOLOGY), "--out", path("backups")), List.of(options)));
     }
 
     void restore(Path backups, String... options) {

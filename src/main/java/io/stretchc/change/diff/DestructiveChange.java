@@ -94,8 +94,8 @@ public enum DestructiveChange {
             """
             JetStream is disabled there. The replicas stay on disk, but no stream can use them.""",
             """
-            Apply two separate changes: remove the servers from the topology, which moves their replicas, and then
-            add them again without JetStream."""),
+            Apply two separate changes: remove the servers from the topology, which moves their replicas. Then move
+            their store directories away, and add them again without JetStream."""),
 
     /** A server gets another store directory. */
     STORE_DIR(

@@ -24,7 +24,8 @@ public sealed interface MirroringChange extends CriticalWarning {
         public String detail() {
             return Messages.format("""
                     `cluster.mirroring` replaces cluster `%s` with the clusters %s, but existing streams stay assigned to the
-                    old name. No plan converts a cluster:""", cluster, newClusters) + " " + StreamMigration.TO_NEW_CLUSTER;
+                    old name. No plan converts a cluster:""", cluster, newClusters) + " " + StreamMigration.TO_NEW_CLUSTER
+                    + " For mirrored clusters, pass the primary site to both commands with `--in-site`.";
         }
 
         @Override
@@ -54,7 +55,8 @@ public sealed interface MirroringChange extends CriticalWarning {
         public String detail() {
             return Messages.format("""
                     Without `cluster.mirroring`, cluster `%s` replaces the clusters %s, but existing streams stay assigned
-                    to the old name. No plan joins two clusters:""", newCluster, clusters) + " " + StreamMigration.TO_NEW_CLUSTER;
+                    to the old name. No plan joins two clusters:""", newCluster, clusters) + " " + StreamMigration.TO_NEW_CLUSTER
+                    + " For mirrored clusters, pass the primary site to both commands with `--in-site`.";
         }
 
         @Override

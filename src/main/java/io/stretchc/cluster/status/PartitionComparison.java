@@ -33,7 +33,7 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
                     ? Optional.empty()
                     : Optional.of(new SplitBrain(sides(), replaced, SplitBrain.Origin.REPLACED_STREAMS));
         }
-        if (!failedOver && partitions.stream().anyMatch(this::isUnconnectedCluster)) {
+        if (partitions.stream().anyMatch(this::isUnconnectedCluster)) {
             return Optional.of(new SplitBrain(sides(), streams, SplitBrain.Origin.UNCONNECTED_CLUSTER));
         }
         return Optional.of(new SplitBrain(sides(), streams));
