@@ -12,6 +12,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +44,7 @@ final class AccountLister {
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final SortedMap<String, ClusterQuery> accounts;
+    private final InstantSource clock;
     private final boolean lacksQuorum;
     private final Duration requestTimeout;
     private final Duration batchTimeout;
@@ -55,10 +57,16 @@ final class AccountLister {
      * Prepares the requests. Without a meta leader there are no replies, and waiting for them would prolong the outage.
      * So the wait is short, and nothing is requested while too few servers respond to elect a leader.
      */
-    AccountLister(SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, MetaGroup meta, int respondingServers) {
+    AccountLister(
+            SortedMap<String, ClusterQuery> accounts,
+            Timeouts timeouts,
+            MetaGroup meta,
+            int respondingServers,
+            InstantSource clock) {
         boolean hasMetaLeader = !meta.live().claims().isEmpty();
         this.lacksQuorum = !hasMetaLeader && !Quorum.isReached(respondingServers, meta.size());
         this.accounts = accounts;
+        this.clock = clock;
         this.requestTimeout = hasMetaLeader ? timeouts.request() : Timeouts.min(timeouts.request(), SHORT_TIMEOUT);
         this.batchTimeout = timeouts.perServer();
         this.confirmationTimeout = timeouts.shortRequest();
@@ -274,11 +282,11 @@ final class AccountLister {
      * A server that does not run its replica of a consumer answers from the assignment, without a Raft group (2.10.27,
      * 2.12.15). That is normal only while it creates the consumer.
      */
-    private static boolean isOnlyAssigned(JsonNode info) {
-        Optional<Instant> now = ApiValues.parseTime(info.path("ts").asText());
+    private boolean isOnlyAssigned(JsonNode info) {
+        Instant now = ApiValues.parseTime(info.path("ts").asText()).orElseGet(clock::instant); // 2.9 reports no time
         return !info.has("cluster")
                 && ApiValues.parseTime(info.path("created").asText())
-                        .flatMap(created -> now.filter(created.plus(CONSUMER_CREATION_TIME)::isBefore))
+                        .filter(created -> created.plus(CONSUMER_CREATION_TIME).isBefore(now))
                         .isPresent();
     }
 

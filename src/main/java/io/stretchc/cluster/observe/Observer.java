@@ -237,7 +237,7 @@ public final class Observer {
                 .map(ServerReport::state)
                 .filter(s -> clusters.contains(s) && s.jetstream() == ServerState.JetStream.ENABLED)
                 .toList();
-        var lister = new AccountLister(accounts, timeouts, meta, responding.size());
+        var lister = new AccountLister(accounts, timeouts, meta, responding.size(), clock);
         AccountLister.Result result;
         List<AccountState> accountStates;
         ExecutorService background = Threads.pool("accounts", 1);
