@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
+import java.util.function.Predicate;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Peer;
@@ -97,10 +98,15 @@ final class StepConditions {
         return unmetPreconditions.isEmpty() ? unmetPostconditions(snapshot) : unmetPreconditions;
     }
 
-    /** Returns whether an unmet precondition or postcondition depends on the stream. */
-    boolean awaitsStream(StreamId stream, ClusterSnapshot snapshot) {
-        return Stream.concat(preconditions.stream(), postconditions.stream())
-                .anyMatch(condition -> condition.concerns(stream) && !condition.holds(snapshot));
+    /**
+     * Selects the streams on which an unmet precondition or postcondition depends. Each condition is evaluated once,
+     * because that can take a look at all streams.
+     */
+    Predicate<StreamId> findAwaitedStreams(ClusterSnapshot snapshot) {
+        List<Condition> unmet = Stream.concat(preconditions.stream(), postconditions.stream())
+                .filter(condition -> !condition.holds(snapshot))
+                .toList();
+        return stream -> unmet.stream().anyMatch(condition -> condition.concerns(stream));
     }
 
     List<Condition> unmet(List<Condition> conditions, ClusterSnapshot snapshot) {

@@ -90,7 +90,7 @@ final class StepWatchdog {
         checkObstacles(snapshot, calls);
         replication.observe(
                 snapshot,
-                stream -> conditions.awaitsStream(stream, snapshot),
+                conditions.findAwaitedStreams(snapshot),
                 session.clock().nanos());
         if (progress.observe(conditions.awaited(snapshot, calls), snapshot) || isWatchedByDriver(calls)) {
             restartTimeout();
