@@ -86,7 +86,7 @@ final class SplitMetaGroupIT {
                 "--topology",
                 home.resolve("t.yaml").toString());
 
-        assertThat(apply.code()).as("%s", apply).isEqualTo(5);
+        assertThat(apply.code()).as("%s", apply).isEqualTo(3);
         assertThat(apply.toString()).contains("IV404");
         awaitOwnLeader(30871);
         assertThat(run("verify", "t.yaml").code()).isEqualTo(3);
