@@ -6,6 +6,7 @@ import io.stretchc.Topologies;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ChangeEffects;
 import io.stretchc.release.ReloadTable;
 import java.util.List;
@@ -82,6 +83,15 @@ class MeasuredEffectsTest {
 
         assertThat(obstacles(owner.replace("owner", "system"), owner))
                 .containsExactly(new RouteWarning.OutageNeeded(List.of("accounts.*.jetstream.cluster_traffic")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.9.25, STAGED", "2.10.27, STAGED", "2.11.1, STAGED", "2.11.17, SAFE", "2.12.15, SAFE"})
+    void aVersionGetsTheWorseResultOfItsMeasuredNeighbours(String version, ChangeEffects.Effect expected) {
+        ServerVersion running = ServerVersion.parse(version).orElseThrow();
+
+        assertThat(Diffs.EFFECTS.table().of("cluster.pool_size", "raised", running))
+                .isEqualTo(expected);
     }
 
     @Test
