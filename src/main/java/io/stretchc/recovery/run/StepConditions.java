@@ -2,7 +2,6 @@ package io.stretchc.recovery.run;
 
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
-import java.util.function.Predicate;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Peer;
@@ -11,6 +10,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The preconditions and postconditions of a step in this run. Conditions on a deleted stream count as met. */
