@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
 final class ServedWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ServedWatch.class);
     private static final Shortfall EXITED = new Shortfall(Kind.MISSING, "its process has exited");
+    private static final Shortfall CUT_OFF =
+            new Shortfall(Kind.MISSING, "it accepts clients, but is cut off from the other servers");
     private static final Duration SETTLING_TIME = Duration.ofSeconds(15);
 
     /** The request with which a client has removed something can arrive later than the report of its effect. */
@@ -131,8 +133,17 @@ final class ServedWatch {
             sinceImprovement.restart();
             return State.PENDING;
         }
-        shortfalls = List.of(new Shortfall(Kind.MISSING, "it accepts clients, but is cut off from the other servers"));
-        return sinceImprovement.exceeds(SETTLING_TIME) ? State.HARMED : State.PENDING;
+        if (!shortfalls.contains(CUT_OFF)) {
+            sinceImprovement.restart(); // It may have opened its port since the snapshot.
+        }
+        shortfalls = List.of(CUT_OFF);
+        return judgeDuration();
+    }
+
+    /** A snapshot of a large cluster takes seconds, and is evidence only of the time at which it began. */
+    private State judgeDuration() {
+        Duration snapshotAge = Duration.ofNanos(session.clock().nanos() - session.lastObservationStartNanos);
+        return sinceImprovement.exceeds(SETTLING_TIME.plus(snapshotAge)) ? State.HARMED : State.PENDING;
     }
 
     private State compare(ServerState running, ClusterSnapshot snapshot) throws QueryFault {
@@ -161,7 +172,7 @@ final class ServedWatch {
             fewestShortfalls = Math.min(fewestShortfalls, shortfalls.size());
             sinceImprovement.restart();
         }
-        return sinceImprovement.exceeds(SETTLING_TIME) ? State.HARMED : State.PENDING;
+        return judgeDuration();
     }
 
     /** A server creates its memory streams from the meta log. One without routes will not get a leader by waiting. */

@@ -28,8 +28,7 @@ record SilentLoadFailures(ApplySession session) {
     }
 
     private static boolean restartsInPlace(Plan plan) {
-        return !plan.isFailover()
-                && plan.scenario().site() == null
+        return PlanGoal.of(plan).failureScope() == null
                 && plan.steps().stream().allMatch(step -> step.action().removedMetaPeer() == null)
                 && plan.steps().stream()
                         .anyMatch(step -> !step.action().restartedServers().isEmpty());

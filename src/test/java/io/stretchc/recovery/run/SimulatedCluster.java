@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.served.AssetId;
+import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -87,6 +88,9 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     /** The messages of the streams; null if they are not simulated. */
     StreamContents.@Nullable Provider contents;
+
+    /** What the client port of every server does. */
+    Logins logins = Logins.UNKNOWN;
 
     boolean listingFails;
     /** How often the engine has listed the streams without a replica. */
@@ -494,6 +498,11 @@ public final class SimulatedCluster implements Cluster, Clock {
     @Override
     public Reading readServed(ServerState server) {
         return SimulatedServed.read(server, latestStreams);
+    }
+
+    @Override
+    public Logins tryLogins(ServerName server) {
+        return logins;
     }
 
     @Override
