@@ -35,11 +35,15 @@ public final class OutcomeCheck {
     /** How often a server is read while the step waits for other things. */
     private static final Duration READING_INTERVAL = Duration.ofSeconds(2);
 
+    /** A large server is read less often, so that the readings take about a tenth of the wait at most. */
+    private static final int PAUSE_PER_READING_TIME = 10;
+
     private final ApplySession session;
     private final Step step;
     private final List<ServerName> servers;
     private final Map<ServerName, ServedWatch> watches = new LinkedHashMap<>();
     private final ElapsedTimer sinceReading;
+    private Duration readingTime = Duration.ZERO;
 
     OutcomeCheck(ApplySession session, Step step) {
         this.session = session;
@@ -92,11 +96,9 @@ public final class OutcomeCheck {
 
     private void endReading(ElapsedTimer spent) {
         sinceReading.restart();
+        readingTime = spent.elapsed();
         if (!servers.isEmpty()) {
-            LOG.debug(
-                    "Step {}: reading what is served took {} ms",
-                    step.id(),
-                    spent.elapsed().toMillis());
+            LOG.debug("Step {}: reading what is served took {} ms", step.id(), readingTime.toMillis());
         }
     }
 
@@ -129,7 +131,8 @@ public final class OutcomeCheck {
 
     /** Looks for harm while the step still waits after its call: the harm may be why it waits. */
     void stopIfHarmed(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
-        if (sinceReading.exceeds(READING_INTERVAL)) {
+        if (sinceReading.exceeds(READING_INTERVAL)
+                && sinceReading.exceeds(readingTime.multipliedBy(PAUSE_PER_READING_TIME))) {
             var unused = areIntact(findAffected(snapshot), snapshot);
         }
     }
