@@ -7,8 +7,10 @@ import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.Plan;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -49,6 +51,11 @@ public interface Hosts extends ServerStore.Finder, AutoCloseable {
 
     /** Returns the configuration files of the running regular servers whose hosts were inspected. */
     List<ConfigurationSource> findConfigurations();
+
+    /** Returns when the files of {@link #findConfigurations} were last written, by the clocks of their hosts. */
+    default Map<ServerName, Instant> findModificationTimes() {
+        return Map.of();
+    }
 
     default List<InstalledChange> findChanges() throws HostException {
         return List.of();

@@ -47,6 +47,7 @@ final class SshOperationsIT extends OnSystemdHosts {
         rebootedHostRejoinsByItself();
         stoppedServerIsStarted();
         editedConfigurationIsReplaced();
+        editThatWasUndoneWithoutAReloadIsReplaced();
         renewedCertificateIsReloaded();
         rolledBackStepRunsAgainOnResume();
         removedServerIsStoppedOnAHostThatTheTopologyLacks();
@@ -81,6 +82,19 @@ final class SshOperationsIT extends OnSystemdHosts {
                         Scenario.Converge.class,
                         change -> assertThat(change.reconfigured()).containsExactly(new ServerName("paris_3")));
         assertThat(hosts.run("h3", "cat " + accounts)).doesNotContain("edited");
+    }
+
+    private void editThatWasUndoneWithoutAReloadIsReplaced() throws IOException {
+        String accounts = "/opt/stretchc/STRETCH/servers/paris_3/current/accounts.conf";
+        hosts.run("h3", "sed -i 's/\"app\"/\"edited\"/' " + accounts + "; systemctl reload nats-paris_3");
+        assertExit(ExitCode.DIFFERENT, operator.run("drift", Operator.TOPOLOGY));
+        hosts.run("h3", "sed -i 's/\"edited\"/\"app\"/' " + accounts);
+
+        CommandRun drift = operator.run("drift", Operator.TOPOLOGY);
+        assertExit(ExitCode.DIFFERENT, drift);
+        assertThat(drift.out()).contains("paris_3", "modified since");
+        operator.planAndApply();
+        operator.assertNoChanges();
     }
 
     private void renewedCertificateIsReloaded() throws IOException, InterruptedException {

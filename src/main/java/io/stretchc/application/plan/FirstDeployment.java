@@ -7,14 +7,15 @@ import io.stretchc.application.session.FileArgument;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
-import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.SplitRisk;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The first deployment with a driver that inspects no hosts. The process driver finds its stores on this machine. The
@@ -103,11 +105,24 @@ public final class FirstDeployment {
                 empty cluster, run this command without `--from`.""", Messages.quote(from)))));
     }
 
-    /** Refuses to start new clusters that could each elect a meta leader. */
-    static Optional<PlanResult> refuseSplitRisk(ResolvedTopology topology) {
-        return SplitRisk.findUnaccepted(topology)
+    /** Refuses to start new clusters that could each elect a meta leader, also beside running ones. */
+    static Optional<PlanResult> refuseSplitRisk(Plan plan, PlanInput input) {
+        ClusterModel backbone = input.topology().backbone();
+        boolean startsNewCluster = plan.scenario().changesTopology()
+                && plan.steps().stream()
+                        .flatMap(step -> Stream.ofNullable(step.action().startedServer()))
+                        .flatMap(name -> backbone.server(name).stream())
+                        .anyMatch(server -> hasNoPeer(server.cluster(), backbone, input.snapshot()));
+        return SplitRisk.findUnaccepted(input.topology())
+                .filter(risk -> plan.scenario().isFirstDeployment() || startsNewCluster)
                 .map(risk -> new PlanResult.Refused(
                         List.of(new Refusal(Refusal.Reason.PRECONDITION_UNMET, risk.describe(), risk.remedy()))));
+    }
+
+    private static boolean hasNoPeer(String cluster, ClusterModel backbone, ClusterSnapshot snapshot) {
+        return backbone.servers().stream()
+                .filter(server -> server.cluster().equals(cluster))
+                .noneMatch(server -> snapshot.meta().hasMember(server.name()));
     }
 
     private static List<HostPort> clientAddresses(ClusterModel cluster) {

@@ -341,7 +341,10 @@ public final class PlanCreator {
             result = goal.findPreviousFile()
                     .flatMap(from -> FirstDeployment.refuseBeside(
                             from, topology.topology().backbone(), console))
-                    .or(() -> FirstDeployment.refuseSplitRisk(topology.topology()))
+                    .orElse(result);
+        }
+        if (result instanceof PlanResult.Planned planned) {
+            result = FirstDeployment.refuseSplitRisk(planned.plan(), planning.input())
                     .orElse(result);
         }
         if (goal.coversWholeTopology(result)) {

@@ -39,6 +39,7 @@ import io.stretchc.recovery.steps.Step;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -221,6 +222,10 @@ public final class LiveHosts implements AutoCloseable {
                 secrets.computeIfAbsent(found.server(), key -> new ArrayList<>())
                         .add(ServerChange.ClassifiedChange.ofInstalled(found.change(), found.needsRestart()));
             }
+            for (ServerName server : findModifiedSinceLoad(snapshot)) {
+                secrets.computeIfAbsent(server, key -> new ArrayList<>())
+                        .add(ServerChange.ClassifiedChange.ofModifiedFile("nats.conf or accounts.conf"));
+            }
             for (ServerName server : hosts.findOutdatedPods()) {
                 secrets.computeIfAbsent(server, key -> new ArrayList<>())
                         .add(ServerChange.ClassifiedChange.ofPodTemplate());
@@ -229,6 +234,16 @@ public final class LiveHosts implements AutoCloseable {
         } catch (ConfException | HostException e) {
             throw new CommandExitException(ExitCode.INVALID, e.getMessage());
         }
+    }
+
+    /** Without a digest, only an older file shows what a server has loaded. An edit may have been undone since. */
+    private List<ServerName> findModifiedSinceLoad(ClusterSnapshot snapshot) {
+        Map<ServerName, Instant> times = hosts.findModificationTimes();
+        return snapshot.servers().stream()
+                .filter(server -> server.live().configDigest() == null
+                        && server.hasNotLoadedFileOf(times.getOrDefault(server.name(), Instant.EPOCH)))
+                .map(ServerState::name)
+                .toList();
     }
 
     /** The digest covers the limit that the Kubernetes driver adds, but the topology has no such setting. */

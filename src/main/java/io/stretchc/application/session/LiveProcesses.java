@@ -4,7 +4,6 @@ import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
@@ -194,20 +193,15 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
                         running.server().files().forEach(path -> files.put(path, directory.resolve(path))));
         return files.entrySet().stream()
                 .filter(file -> isNewer(file.getValue(), running))
-                .map(file -> ClassifiedChange.ofInstalled(
-                        SettingChange.changed("file " + file.getKey(), "(as loaded)", "(modified since)"),
-                        /* needsRestart= */ false));
+                .map(file -> ClassifiedChange.ofModifiedFile(file.getKey()));
     }
 
-    /** No reload would catch up with a time in the future. */
     private boolean isNewer(Path file, Running running) {
         try {
             Instant modified = Files.getLastModifiedTime(file).toInstant();
-            return modified.isAfter(running.loaded())
-                    && snapshot.server(running.server().model().name())
-                            .flatMap(ServerState::time)
-                            .filter(modified::isBefore)
-                            .isPresent();
+            return snapshot.server(running.server().model().name())
+                    .filter(server -> server.hasNotLoadedFileOf(modified))
+                    .isPresent();
         } catch (IOException e) {
             return false;
         }

@@ -137,6 +137,13 @@ public record ServerChange(
                     new ReloadTable.Verdict(/* isReloadable= */ false, "only a new pod gets a new template"));
         }
 
+        /** Returns the change of a file that was written after its server had loaded it. */
+        public static ClassifiedChange ofModifiedFile(String path) {
+            return ofInstalled(
+                    SettingChange.changed("file " + path, "(as loaded)", "(modified since)"),
+                    /* needsRestart= */ false);
+        }
+
         /** Classifies a change that only a driver can find, such as that of a variable or a file. */
         public static ClassifiedChange ofInstalled(SettingChange change, boolean needsRestart) {
             String basis = needsRestart ? "a server reads it only at startup" : "a reload reads the file again";

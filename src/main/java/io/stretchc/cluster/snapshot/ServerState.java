@@ -105,6 +105,14 @@ public record ServerState(
                 .map(links -> OffsetDateTime.parse(links.serverTime()).toInstant());
     }
 
+    /** Returns whether a file of that time is newer than its last reload. No reload would catch up with the future. */
+    public boolean hasNotLoadedFileOf(Instant modified) {
+        String loaded = live.configLoadTime();
+        return loaded != null
+                && time().filter(modified::isBefore).isPresent()
+                && modified.isAfter(OffsetDateTime.parse(loaded).toInstant());
+    }
+
     /** Returns how long the process had run when it replied, by its own clock; empty if it did not report that. */
     public Optional<Duration> uptime() {
         if (live.started() == null || live.links() == null) {

@@ -8,11 +8,15 @@ import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts.ConfigurationSource;
 import io.stretchc.driver.Hosts.InstalledChange;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what the hosts have installed, and compares it with the topology and the secrets of this machine. */
@@ -50,6 +54,15 @@ record InstalledConfigurations(SshHosts hosts) {
         } catch (HostException e) {
             throw new ConfException(server.host() + ":" + path, e.getMessage());
         }
+    }
+
+    Map<ServerName, Instant> findModificationTimes() {
+        var times = new TreeMap<ServerName, Instant>();
+        for (CompiledServer server : findRunningServers()) {
+            HostReport host = hosts.findReport(server.host()).orElseThrow();
+            times.put(server.model().name(), host.server(server.location()).modified());
+        }
+        return times;
     }
 
     List<InstalledChange> findChangedSecrets() throws HostException {

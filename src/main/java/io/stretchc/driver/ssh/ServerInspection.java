@@ -6,6 +6,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +90,11 @@ record ServerInspection(ReportSection section) {
 
     String accounts() {
         return section.text("accounts");
+    }
+
+    /** Returns when its configuration or its accounts were last written, rounded down to a second. */
+    Instant modified() {
+        return Instant.ofEpochSecond(section.number("modified"));
     }
 
     /** Returns the digest of the {@link ServerSetup} that is installed. */

@@ -14,6 +14,7 @@ import io.stretchc.driver.Hosts;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.ServerStore;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.language.topology.Topology;
@@ -367,6 +368,11 @@ public final class SshHosts implements Hosts {
     @Override
     public List<ConfigurationSource> findConfigurations() {
         return new InstalledConfigurations(this).findSources();
+    }
+
+    @Override
+    public Map<ServerName, Instant> findModificationTimes() {
+        return new InstalledConfigurations(this).findModificationTimes();
     }
 
     @Override

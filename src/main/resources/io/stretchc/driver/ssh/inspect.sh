@@ -90,6 +90,8 @@ inspect_managed_server() {
     report version "$(read_setting current/version)"
     read_setting current/config/nats.conf | report_text configuration
     read_setting current/accounts.conf | report_text accounts
+    report modified "$(stat -c %Y "$directory/current/config/nats.conf" "$directory/current/accounts.conf" 2>/dev/null |
+        sort -n | tail -n 1)"
     while IFS= read -r line; do
         report variable "${line%%=*} $(printf %s "$line" | digest)"
         case $line in
