@@ -52,8 +52,8 @@ public interface Hosts extends ServerStore.Finder, AutoCloseable {
     /** Returns the configuration files of the running regular servers whose hosts were inspected. */
     List<ConfigurationSource> findConfigurations();
 
-    /** Returns when the files of {@link #findConfigurations} were last written, by the clocks of their hosts. */
-    default Map<ServerName, Instant> findModificationTimes() {
+    /** Returns when the files of {@link #findConfigurations} may last have been edited. */
+    default Map<ServerName, Instant> findModificationTimes() throws HostException {
         return Map.of();
     }
 

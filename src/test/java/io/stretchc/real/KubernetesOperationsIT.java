@@ -62,6 +62,37 @@ final class KubernetesOperationsIT extends OnKubernetes {
         writer.assertNoAcknowledgedMessageIsLost();
     }
 
+    /** 2.10 reports no digest, and may have loaded the edit. */
+    @Test
+    void anEditOfTheSecretThatWasUndoneNeedsAReload() throws Exception {
+        boot("2.10.27");
+        operator.useArbitersInsteadOfStandIns();
+        deploy();
+        operator.assertNoChanges();
+
+        patchSecretOfWest("""
+                [{"op":"copy","from":"/data/west-2.conf","path":"/data/saved"},
+                 {"op":"copy","from":"/data/west-1.conf","path":"/data/west-2.conf"}]""");
+        patchSecretOfWest("""
+                [{"op":"move","from":"/data/saved","path":"/data/west-2.conf"}]""");
+
+        CommandRun drift = operator.run("drift", Operator.TOPOLOGY);
+        assertExit(ExitCode.DIFFERENT, drift);
+        assertThat(drift.out()).contains("west-2", "modified since");
+        operator.planAndApply();
+        operator.assertNoChanges();
+    }
+
+    private void patchSecretOfWest(String patch) {
+        cluster.kubectl(
+                "--namespace=" + namespaceOf("west"),
+                "patch",
+                "secret",
+                "prod-west-servers",
+                "--type=json",
+                "--patch=" + patch);
+    }
+
     private void refuseAStreamChangeThatNackWouldUndo() throws IOException {
         var nack = new DeclaredNack(cluster);
         operator.edit("replicas: 3, placement: ha1", "replicas: 3, placement: ha1, max_age: 24h");

@@ -224,7 +224,7 @@ public final class LiveHosts implements AutoCloseable {
             }
             for (ServerName server : findModifiedSinceLoad(snapshot)) {
                 secrets.computeIfAbsent(server, key -> new ArrayList<>())
-                        .add(ServerChange.ClassifiedChange.ofModifiedFile("nats.conf or accounts.conf"));
+                        .add(ServerChange.ClassifiedChange.ofModifiedFile("of its configuration"));
             }
             for (ServerName server : hosts.findOutdatedPods()) {
                 secrets.computeIfAbsent(server, key -> new ArrayList<>())
@@ -237,11 +237,14 @@ public final class LiveHosts implements AutoCloseable {
     }
 
     /** Without a digest, only an older file shows what a server has loaded. An edit may have been undone since. */
-    private List<ServerName> findModifiedSinceLoad(ClusterSnapshot snapshot) {
-        Map<ServerName, Instant> times = hosts.findModificationTimes();
-        return snapshot.servers().stream()
-                .filter(server -> server.live().configDigest() == null
-                        && server.hasNotLoadedFileOf(times.getOrDefault(server.name(), Instant.EPOCH)))
+    private List<ServerName> findModifiedSinceLoad(ClusterSnapshot snapshot) throws HostException {
+        List<ServerState> withoutDigest = snapshot.ownClusterServers().stream()
+                .filter(server ->
+                        server.live().configLoadTime() != null && server.live().configDigest() == null)
+                .toList();
+        Map<ServerName, Instant> times = withoutDigest.isEmpty() ? Map.of() : hosts.findModificationTimes();
+        return withoutDigest.stream()
+                .filter(server -> server.hasNotLoadedFileOf(times.getOrDefault(server.name(), Instant.EPOCH)))
                 .map(ServerState::name)
                 .toList();
     }

@@ -9,8 +9,10 @@ import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +24,7 @@ record Kubectl(KubectlProcess process, Target target) {
     /** A failover waits this long for the API of a lost site. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final String FIELD_MANAGER = "stretchc";
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
     /** How kubectl prints the reason of a Kubernetes status. It has the same exit code for every reason. */
@@ -114,16 +117,37 @@ record Kubectl(KubectlProcess process, Target target) {
         return get(List.of(object)).stream().findFirst();
     }
 
+    /** Returns when something else than stretchc last wrote the data of a Secret; empty if nothing has. */
+    Optional<Instant> findForeignWrite(String secret) throws HostException {
+        String output =
+                run(List.of("get", "--output=json", "--show-managed-fields", "secret/" + secret), "", READ_TIMEOUT);
+        return parseObjects(output).stream()
+                .flatMap(object -> object.at("/metadata/managedFields").valueStream())
+                .filter(entry -> !entry.path("manager").asText().equals(FIELD_MANAGER)
+                        && entry.path("fieldsV1").has("f:data")
+                        && entry.hasNonNull("time"))
+                .map(entry -> Instant.parse(entry.path("time").asText()))
+                .max(Comparator.naturalOrder());
+    }
+
     /** Creates an object without a resource version, or replaces exactly the version that it has. */
     ProcessResult save(JsonNode object) {
         String verb = object.path("metadata").has("resourceVersion") ? "replace" : "create";
-        return attempt(List.of(verb, "--validate=false", "--filename=-"), JsonText.toLine(object), WRITE_TIMEOUT);
+        return attempt(
+                List.of(verb, "--field-manager=" + FIELD_MANAGER, "--validate=false", "--filename=-"),
+                JsonText.toLine(object),
+                WRITE_TIMEOUT);
     }
 
     /** Creates or updates objects that stretchc owns. */
     void apply(JsonNode objects) throws HostException {
         run(
-                List.of("apply", "--server-side", "--field-manager=stretchc", "--validate=false", "--filename=-"),
+                List.of(
+                        "apply",
+                        "--server-side",
+                        "--field-manager=" + FIELD_MANAGER,
+                        "--validate=false",
+                        "--filename=-"),
                 JsonText.toLine(objects),
                 WRITE_TIMEOUT);
     }

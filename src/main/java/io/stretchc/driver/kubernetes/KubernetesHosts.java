@@ -26,6 +26,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -253,6 +254,22 @@ public final class KubernetesHosts implements Hosts {
             }
         }
         return sources;
+    }
+
+    /** All pods of a site share a Secret. Only other writers count, because stretchc reloads the pod that it changes. */
+    @Override
+    public Map<ServerName, Instant> findModificationTimes() throws HostException {
+        var times = new TreeMap<ServerName, Instant>();
+        for (SiteInspection site : reachableSites()) {
+            List<ServerLocation> servers = findRunningServers(site);
+            if (!servers.isEmpty() && !site.objects().secret().entries().isEmpty()) {
+                site.site()
+                        .kubectl()
+                        .findForeignWrite(site.site().layout().serversSecret())
+                        .ifPresent(time -> servers.forEach(server -> times.put(server.server(), time)));
+            }
+        }
+        return times;
     }
 
     /** Finds the servers whose claims have grown beyond their storage limits, or whose files have other URLs than those derived. */
