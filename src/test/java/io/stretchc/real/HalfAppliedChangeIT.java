@@ -32,6 +32,7 @@ final class HalfAppliedChangeIT {
 
             cluster.revert();
             followRollbackAdvice(cluster, status);
+            cluster.assertNoChanges();
         }
     }
 
@@ -52,6 +53,11 @@ final class HalfAppliedChangeIT {
             cluster.environment.remove(EmptyChangeTable.VARIABLE);
             cluster.revert();
             followRollbackAdvice(cluster, apply.err());
+
+            // Servers of 2.10 report no digest, and the files that two of them run are gone.
+            assertThat(cluster.tryPlan().code()).isEqualTo(ExitCode.UNREACHABLE.number());
+            cluster.planAndApply("--restart");
+            cluster.assertNoChanges();
         }
     }
 
@@ -69,6 +75,7 @@ final class HalfAppliedChangeIT {
             assertThat(cluster.observe().servers())
                     .hasSize(3)
                     .allMatch(server -> server.version().toString().equals("2.14.11"));
+            cluster.assertNoChanges();
         }
     }
 
@@ -104,6 +111,5 @@ final class HalfAppliedChangeIT {
         cluster.assertIntact();
         assertThat(cluster.run("status", Operator.TOPOLOGY).out()).doesNotContain("half applied");
         Files.delete(cluster.file(Operator.PLAN + ".journal.jsonl"));
-        cluster.assertNoChanges();
     }
 }
