@@ -222,6 +222,12 @@ record ActionCalls(
         return afterLeaderTransfers(action.server(), driverCalls().upgrade(action));
     }
 
+    /** Returns whether the action's next call only moves leaders off a server that it will restart. */
+    boolean movesLeadersFirst(Action action) {
+        return action.restartedServers().stream()
+                .anyMatch(server -> leaderCalls().transferLeadersOff(server).isPresent());
+    }
+
     /** Returns the restart once the server leads no stream, and until then the call that moves its leaders away. */
     private Optional<Call> afterLeaderTransfers(ServerName server, Call restart) {
         return leaderCalls().transferLeadersOff(server).or(() -> Optional.of(restart));

@@ -351,13 +351,14 @@ final class StepExecution {
     }
 
     private void call(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
-        Optional<Call> call = step.action().accept(session.actionCalls(snapshot, this::recordSending));
+        ActionCalls actionCalls = session.actionCalls(snapshot, this::recordSending);
+        Optional<Call> call = step.action().accept(actionCalls);
         boolean hasItsEvidence = !conditions.hasPostconditions() && calls.hasSucceeded();
         if (call.isEmpty() || hasItsEvidence) {
             return;
         }
         session.loadGuard().stopIfRejected(step, snapshot);
-        if (recordServers(snapshot)) {
+        if (actionCalls.movesLeadersFirst(step.action()) || recordServers(snapshot)) {
             transitionTo(ExecutionState.CALLING);
             repairs.restartDelays();
             restartCheck.recordProcesses(snapshot);
