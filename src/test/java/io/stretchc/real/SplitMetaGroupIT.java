@@ -18,7 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two new clusters list one gateway URL each, at which nothing listens, and so each elects a meta leader. */
 @Tag("slow")
 final class SplitMetaGroupIT {
-    private static final String VERSION = "2.10.27";
+    /**
+     * Later versions elect no first leader in a part of the meta group. With 2.10, one of two servers that start
+     * together sometimes never receives the other's Raft messages.
+     */
+    private static final String VERSION = "2.11.17";
+
     private static final String PASSWORD = "stretch";
 
     /** The servers that {@code apply} starts do not have the variables of the test. */
