@@ -13,6 +13,7 @@ import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -148,10 +149,14 @@ public final class Connector {
 
     /**
      * Returns the servers that sent a greeting or, with TLS-first, that accepted a connection and await the handshake.
+     * One that seems cut off comes last, since all other servers look down from there.
      */
     private static List<Greeting> findCandidates(ConnectionSettings settings, Greetings greetings) {
-        List<Greeting> candidates =
+        List<Greeting> greeted =
                 greetings.awaitPrompt().stream().filter(g -> g.info() != null).toList();
+        List<Greeting> candidates = greeted.stream()
+                .sorted(Comparator.comparing(g -> g.seemsCutOffFrom(greeted)))
+                .toList();
         boolean awaitsHandshake = candidates.isEmpty() && settings.tls().tlsFirst();
         return awaitsHandshake
                 ? greetings.awaitAll().stream().filter(Greeting::isHanging).toList()

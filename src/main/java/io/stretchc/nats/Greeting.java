@@ -69,6 +69,23 @@ public record Greeting(
         return failure == null ? "" : failure.description;
     }
 
+    /** Returns whether the server announces no peer, although another server of its cluster does. */
+    boolean seemsCutOffFrom(List<Greeting> others) {
+        return !announcesPeers()
+                && others.stream()
+                        .anyMatch(other ->
+                                other.announcesPeers() && other.clusterName().equals(clusterName()));
+    }
+
+    /** A server with routes announces its own client address beside those of its peers. */
+    private boolean announcesPeers() {
+        return info != null && info.getConnectURLs().size() > 1;
+    }
+
+    private Optional<String> clusterName() {
+        return Optional.ofNullable(info).map(ServerInfo::getCluster);
+    }
+
     /** Connects to one of the IP addresses of a URL's host, and reads the greeting. */
     static Greeting fetch(String url, InetSocketAddress address) {
         try (var socket = new Socket()) {

@@ -9,9 +9,11 @@ import io.stretchc.recovery.steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +46,11 @@ final class HalfAppliedChangeIT {
             EmptyChangeTable.giveTo(cluster);
             cluster.change(HarmfulChangeIT.otherRoutePorts(port));
             Files.move(cluster.file("out/C.previous"), cluster.file("unavailable"));
-            cluster.plan("--from", EditedCluster.PREVIOUS);
+            String cutOff = cluster.plan("--from", EditedCluster.PREVIOUS).steps().stream()
+                    .flatMap(step -> step.action().restartedServers().stream())
+                    .findFirst()
+                    .orElseThrow()
+                    .text();
 
             CommandRun apply = cluster.tryApply();
 
@@ -52,6 +58,7 @@ final class HalfAppliedChangeIT {
             assertThat(apply.err()).contains("was not rolled back", "Down or cut off");
             cluster.environment.remove(EmptyChangeTable.VARIABLE);
             cluster.revert();
+            cluster.environment.put("NATS_URL", urlsStartingWith(cutOff, port));
             followRollbackAdvice(cluster, apply.err());
 
             // Servers of 2.10 report no digest, and the files that two of them run are gone.
@@ -77,6 +84,13 @@ final class HalfAppliedChangeIT {
                     .allMatch(server -> server.version().toString().equals("2.14.11"));
             cluster.assertNoChanges();
         }
+    }
+
+    private static String urlsStartingWith(String first, int port) {
+        return EditedCluster.SERVERS.stream()
+                .sorted(Comparator.comparing(server -> !server.equals(first)))
+                .map(server -> "nats://127.0.0.1:" + (port + 1 + EditedCluster.SERVERS.indexOf(server)))
+                .collect(Collectors.joining(","));
     }
 
     /** Returns the second server. */
