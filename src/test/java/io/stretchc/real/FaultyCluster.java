@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nats.client.Message;
 import io.nats.client.Options;
 import io.nats.client.Subscription;
+import io.nats.client.impl.Headers;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.Plan;
@@ -274,6 +275,21 @@ final class FaultyCluster implements AutoCloseable {
         assertThat(replicaState(server, stream).path("messages").asLong()).isLessThan(count);
     }
 
+    /** What a test does while a server is down. */
+    @FunctionalInterface
+    interface Downtime {
+        void pass() throws IOException;
+    }
+
+    /** Stops a server with SIGTERM, and starts it again. */
+    void restartAfter(String server, Downtime downtime) throws IOException {
+        ProcessHandle process = processOf(server);
+        process.destroy();
+        process.onExit().join();
+        downtime.pass();
+        start(server);
+    }
+
     Path storeOf(String server) {
         return home.resolve("data").resolve(server);
     }
@@ -390,6 +406,15 @@ final class FaultyCluster implements AutoCloseable {
                 .map(FaultyCluster::parse)
                 .filter(ack -> ack.path("seq").asLong() > 0)
                 .isPresent();
+    }
+
+    /** Publishes a message with a header, and returns the response; a missing node if none arrives. */
+    JsonNode publishWithHeader(String subject, String name, String value) {
+        return client.connection()
+                .requestWithTimeout(subject, new Headers().add(name, value), new byte[1], TIMEOUT)
+                .thenApply(FaultyCluster::parse)
+                .exceptionally(timeout -> MissingNode.getInstance())
+                .join();
     }
 
     /** Receives the next message of a consumer; empty if none arrives. */

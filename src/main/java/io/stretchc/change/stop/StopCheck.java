@@ -8,6 +8,7 @@ import io.stretchc.cluster.safety.RestartSafety;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.DisplayedArgument;
@@ -121,10 +122,16 @@ public final class StopCheck {
             add(Kind.ONLY_IN_MEMORY, subject, """
                     %s would lose %s [message|messages]: it uses memory storage, and its only replica is on `%s`.
                     Add replicas first: `%s`.""", name, messages, server, remedy);
-        } else if (impact.losesPeer()) {
+        } else if (impact.losesPeer() && !isHaltedOnDisk(stream)) {
             reportImpact(subject, name, stream.members(), impact);
         }
         stream.consumers().forEach(consumer -> checkConsumer(path, consumer));
+    }
+
+    /** A stop takes nothing from such a stream, and its repair needs one. */
+    private boolean isHaltedOnDisk(StreamState stream) {
+        return stream.config().isFileStorage()
+                && HaltedStream.find(snapshot, stream).isPresent();
     }
 
     private void checkConsumer(String streamPath, ConsumerState consumer) {

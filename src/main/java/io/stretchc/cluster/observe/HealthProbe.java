@@ -30,6 +30,10 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
     private static final Pattern WRITE_ERROR =
             Pattern.compile("' is not current: (stream|consumer|node) write error: ");
 
+    /** The write error of a message with a wrong {@code Nats-Expected-Last-Msg-Id} (2.14.11, 2.15.4). */
+    private static final Pattern REJECTED_MESSAGE =
+            Pattern.compile("' is not current: stream write error: last msgid mismatch: ");
+
     /** Nor has it one for a replica that the server has failed to load (2.12.15, 2.15.4). */
     private static final Pattern LOAD_ERROR = Pattern.compile("' is not current: (stream|consumer) assignment error: ");
 
@@ -138,6 +142,7 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
                 error.path("consumer").asText(""),
                 text,
                 WRITE_ERROR.matcher(text).find(),
-                LOAD_ERROR.matcher(text).find());
+                LOAD_ERROR.matcher(text).find(),
+                REJECTED_MESSAGE.matcher(text).find());
     }
 }

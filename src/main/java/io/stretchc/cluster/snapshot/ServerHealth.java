@@ -51,6 +51,7 @@ public record ServerHealth(
      * @param text the server's own description
      * @param stopped whether the replica has stopped after a write error. It stays so until its server restarts
      * @param unloaded whether the server has failed to load or create the replica
+     * @param rejected whether the write error is a message in the Raft log that the replica refuses to store
      */
     public record Failure(
             @JsonProperty("account") @Stored(optional = true)
@@ -67,7 +68,15 @@ public record ServerHealth(
             boolean stopped,
 
             @JsonProperty("unloaded") @Stored(optional = true)
-            boolean unloaded) {
+            boolean unloaded,
+
+            @JsonProperty("rejected") @Stored(optional = true)
+            boolean rejected) {
+
+        /** Creates an error that is not about a rejected message. */
+        public Failure(String account, String stream, String consumer, String text, boolean stopped, boolean unloaded) {
+            this(account, stream, consumer, text, stopped, unloaded, /* rejected= */ false);
+        }
 
         /** Creates an error that is not about loading a replica. */
         public Failure(String account, String stream, String consumer, String text, boolean stopped) {

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.language.topology.ServerName;
@@ -37,6 +38,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         }
         addConnectedClusterStep();
         addLoadFailureSteps();
+        addHaltedStreamSteps();
         addStreamRemedies();
         steps.addAll(new DamageAdvisor(inputs).steps());
         boolean hasMetaLeader = inputs.meta().size() == 0 || inputs.meta().leader() != null;
@@ -137,6 +139,15 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                         "No server runs %s. %s",
                         DisplayedNames.stream(context.snapshot().accountName(stream.account()), stream.name()),
                         LoadFailures.IF_SUSPECTED)));
+    }
+
+    private void addHaltedStreamSteps() {
+        for (HaltedStream halted : HaltedStream.in(inputs.context().snapshot())) {
+            var advice = new HaltedStreamAdvice(halted);
+            if (steps.stream().noneMatch(step -> step.suggests(advice.remedy()))) {
+                steps.add(NextStep.manual(new NextStep.Advice(advice.describe(), advice.remedy()), commandSuffix));
+            }
+        }
     }
 
     private UnloadedReplicas unloaded() {

@@ -75,6 +75,9 @@ final class ServerHealthChecks {
     private static void reportStopped(ServerName server, Failure error, FindingCollector findings) {
         String replica =
                 error.consumer().isEmpty() ? "The replica" : text("The replica of consumer `%s`", error.consumer());
+        String outlook = error.rejected()
+                ? "It rejects the `Nats-Expected-Last-Msg-Id` of a message in its Raft log."
+                : "It stays stopped until that server restarts.";
         findings.addStreamProblem(
                 IV203,
                 ProblemKind.REPLICA_STOPPED,
@@ -82,8 +85,7 @@ final class ServerHealthChecks {
                 error.stream(),
                 List.of(server),
                 text("""
-                %s on `%s` has stopped after a write error, and stays stopped until that server restarts. Check its disk
-                first. The server reports: %s""", replica, server, Messages.sanitizeSentence(error.text())));
+                %s on `%s` has stopped after a write error. %s The server reports: %s""", replica, server, outlook, Messages.sanitizeSentence(error.text())));
     }
 
     /** Returns whether a member's replica of the stream itself has stopped. */

@@ -161,6 +161,8 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
         ACCOUNT_INACTIVE,
         /** The leader of a stream lacks messages that a follower has. */
         LEADER_BEHIND,
+        /** Nothing is left to plan, except for a stream that has halted at a message which its replicas reject. */
+        STREAM_HALTED,
         /** A replica lacks messages that another has, or has stopped after a write error. */
         REPLICA_DAMAGED,
         /** A limit of the servers would reject a step. */

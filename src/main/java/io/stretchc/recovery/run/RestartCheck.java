@@ -1,9 +1,11 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.ServerHealth.Failure;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.HaltedStreamAdvice;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -37,7 +39,7 @@ final class RestartCheck {
         for (ServerState server : restarted(snapshot).toList()) {
             String former = formerProcesses.get(server.name());
             if (former != null && !former.equals(server.live().id())) {
-                stopIfUnusable(server);
+                stopIfUnusable(snapshot, server);
             }
         }
     }
@@ -45,12 +47,12 @@ final class RestartCheck {
     /** Checks the servers of a step whose result is observed, also if an earlier run has restarted them. */
     void confirmUsable(ClusterSnapshot snapshot) throws ApplyFailure {
         for (ServerState server : restarted(snapshot).toList()) {
-            stopIfUnusable(server);
+            stopIfUnusable(snapshot, server);
         }
     }
 
-    private void stopIfUnusable(ServerState server) throws ApplyFailure {
-        Optional<String> cause = describeFullStorage(server).or(() -> describeWriteError(server));
+    private void stopIfUnusable(ClusterSnapshot snapshot, ServerState server) throws ApplyFailure {
+        Optional<String> cause = describeFullStorage(server).or(() -> describeWriteError(snapshot, server));
         if (cause.isPresent()) {
             throw ApplyFailure.stopped(
                     Reason.SERVER_UNUSABLE, """
@@ -78,13 +80,20 @@ final class RestartCheck {
                         Messages.sanitize(server.name().text())));
     }
 
-    private static Optional<String> describeWriteError(ServerState server) {
-        return server.stoppedReplicas().stream()
+    private static Optional<String> describeWriteError(ClusterSnapshot snapshot, ServerState server) {
+        return HaltedStream.findRestartable(snapshot, server).stream()
                 .findFirst()
                 .map(error -> Messages.format("""
                 It reports: %s
 
-                Repair its disk, then create a new plan.""", Messages.sanitizeSentence(error.text())));
+                %s""", Messages.sanitizeSentence(error.text()), adviseOn(error, snapshot)));
+    }
+
+    private static String adviseOn(Failure error, ClusterSnapshot snapshot) {
+        return snapshot.stream(error.account(), error.stream())
+                .filter(stream -> error.rejected())
+                .map(HaltedStreamAdvice::describeRebuild)
+                .orElse("Remove the cause of that error, then create a new plan.");
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
@@ -83,7 +84,9 @@ final class WorldReader {
                 .toList();
         var streams = new TreeMap<StreamId, StreamGroup>();
         for (StreamState s : snapshot.streams()) {
-            if (snapshot.isInActiveAccount(s) && !unloaded.isOffline(s)) {
+            if (snapshot.isInActiveAccount(s)
+                    && !unloaded.isOffline(s)
+                    && HaltedStream.find(snapshot, s).isEmpty()) {
                 StreamGroup group = readStream(s);
                 streams.put(group.id(), group);
             }
@@ -268,6 +271,10 @@ final class WorldReader {
         var fullest = new StreamGroup.Replica(stream.maxOverReplicas(StreamState.Replica::lastSequence));
         Stream.concat(snapshot.serversWithStoppedReplicaOf(stream).stream(), unloaded.serversOf(stream).stream())
                 .forEach(server -> peers.computeIfPresent(server, (name, replica) -> fullest));
+        // A restart waits for the other replicas only while they have a leader to catch up with.
+        if (!snapshot.serversWithStoppedReplicaOf(stream).isEmpty()) {
+            stream.live().replicas().forEach(held -> peers.computeIfPresent(held.server(), (name, replica) -> fullest));
+        }
     }
 
     /**

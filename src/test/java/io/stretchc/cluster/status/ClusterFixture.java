@@ -330,6 +330,21 @@ public final class ClusterFixture {
         return this;
     }
 
+    /** Makes a server report that its replica has stopped at a message with a wrong {@code Nats-Expected-Last-Msg-Id}. */
+    public ClusterFixture rejecting(String stream, String server) {
+        var error = new ServerHealth.Failure(
+                "APP",
+                stream,
+                "",
+                "stream write error: last msgid mismatch",
+                /* stopped= */ true,
+                /* unloaded= */ false,
+                /* rejected= */ true);
+        server(server).health = new ServerHealth(/* answered= */ true, List.of(error));
+        stream(stream).behind.add(server);
+        return this;
+    }
+
     public ClusterSnapshot snapshot() {
         var states = new ArrayList<ServerState>();
         servers.forEach((name, s) -> states.add(state(name, s)));

@@ -96,8 +96,10 @@ final class PlanAssembler {
         List<Step> steps = completeIrreversibleSteps(inMemory.keySet());
         var damagedStreams = new DamagedStreams(context, scenario, steps);
         var offlineStreams = new OfflineStreams(context, scenario, steps);
+        var haltedStreams = new HaltedStreams(context, steps);
+        haltedStreams.leaveToOwners(findings);
         List<Refusal> refusals = Lists.concat(
-                offlineStreams.findRefusals(),
+                Lists.concat(offlineStreams.findRefusals(), haltedStreams.findRefusals()),
                 Lists.concat(damagedStreams.findRefusals(), StepLimits.findRefusals(context, scenario, steps)));
         if (!refusals.isEmpty()) {
             return new PlanResult.Refused(refusals);

@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.context;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
+import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.cluster.status.ConnectedClusters;
@@ -668,12 +669,14 @@ public final class PlanningContext {
 
     /**
      * Returns the observed streams of active accounts, ordered by account and name. Those that no server has loaded are
-     * omitted, because a plan would mistake them for lost.
+     * omitted, because a plan would mistake them for lost. So are {@linkplain HaltedStream halted} ones, for
+     * which no step would end.
      */
     public List<StreamAssessment> streams() {
         if (streams == null) {
             streams = snapshot.streams().stream()
                     .filter(state -> snapshot.isInActiveAccount(state) && !unloaded.isOffline(state))
+                    .filter(state -> HaltedStream.find(snapshot, state).isEmpty())
                     .map(state -> StreamAssessment.of(state, this))
                     .toList();
         }

@@ -10,6 +10,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.PlanPreconditions;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StoppedReplicas;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.diagnosis.DiagnosticFinding.Kind;
 import io.stretchc.recovery.steps.StreamId;
@@ -65,7 +66,7 @@ public final class ClusterDiagnosis {
     }
 
     List<ServerName> serversWithStoppedReplicas() {
-        return context.findRunning(server -> !server.stoppedReplicas().isEmpty());
+        return new StoppedReplicas(context).serversToRestart();
     }
 
     /** Returns the streams with a leader and fewer peers than replicas. nats-server never adds these (2.14.10). */

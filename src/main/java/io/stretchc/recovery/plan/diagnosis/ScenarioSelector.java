@@ -24,6 +24,7 @@ import io.stretchc.recovery.plan.context.EnlargedGroups;
 import io.stretchc.recovery.plan.context.InactiveStreams;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StoppedReplicas;
 import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
@@ -207,7 +208,10 @@ public final class ScenarioSelector {
                 Optional<Recommendation> answer = row.action().get();
                 if (answer.isPresent()) {
                     return new Decision(
-                            row.rule(), diagnosis.findings(), List.copyOf(attempts), orRefusedRepair(answer.get()));
+                            row.rule(),
+                            diagnosis.findings(),
+                            List.copyOf(attempts),
+                            orHaltedStreams(orRefusedRepair(answer.get())));
                 }
             }
         }
@@ -649,7 +653,7 @@ public final class ScenarioSelector {
                         "Data is at risk: %s [has|have] a replica that lacks messages. The plan rebuilds it from a complete one.",
                         diagnosis.damagedStreams())
                 : Messages.format(
-                        "Replicas have stopped after a write error. When the disks work again, restart %s.", stopped);
+                        "Replicas have stopped after a write error. When its cause is removed, restart %s.", stopped);
         return tryPlan(reason, new Scenario.Refill());
     }
 
@@ -661,6 +665,12 @@ public final class ScenarioSelector {
         return ignoresDamage && needsRepair() && plan(new Scenario.Refill()) instanceof PlanResult.Refused repair
                 ? repair
                 : answer;
+    }
+
+    /** A halted stream delays no plan, but it is not "no changes" either. */
+    private Recommendation orHaltedStreams(Recommendation answer) {
+        List<Refusal> halted = new StoppedReplicas(context).refuseHaltedStreams();
+        return answer instanceof PlanResult.NothingToDo && !halted.isEmpty() ? new PlanResult.Refused(halted) : answer;
     }
 
     private Recommendation stayFailedOver() {

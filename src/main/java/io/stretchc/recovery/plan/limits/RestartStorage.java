@@ -7,6 +7,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StoppedReplicas;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Trait;
@@ -62,9 +63,8 @@ record RestartStorage(PlanningContext context, List<Action> actions) {
         }
         List<ServerName> servers = full.stream().map(Prediction::server).toList();
         // Other servers cannot restart while a stream has a stopped replica.
-        boolean hasStoppedReplica = !context.findRunning(
-                        server -> !server.stoppedReplicas().isEmpty())
-                .isEmpty();
+        boolean hasStoppedReplica =
+                !new StoppedReplicas(context).serversToRestart().isEmpty();
         return Optional.of(Refusal.of(
                 Reason.INSUFFICIENT_STORAGE,
                 """

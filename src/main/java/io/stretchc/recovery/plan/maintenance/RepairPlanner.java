@@ -10,6 +10,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
@@ -19,6 +20,7 @@ import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.context.EnlargedGroups;
 import io.stretchc.recovery.plan.context.InactiveStreams;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StoppedReplicas;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.steps.MoveReplica;
@@ -48,6 +50,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
     private static final String NOTHING_TO_DO = "No replica is known to lack messages, or to have stopped.";
 
     private final Scenario.Refill scenario;
+    private final StoppedReplicas stopped;
     private final List<ServerName> serversToRestart;
     private final Map<StreamAssessment, MoveReplica> movedReplicas = new LinkedHashMap<>();
     private final Map<StreamAssessment, ReplicaDamage> scaledStreams = new LinkedHashMap<>();
@@ -59,8 +62,10 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         super(context, scenario, context.hostTags());
         this.scenario = scenario;
         List<ServerName> withInactiveStreams = InactiveStreams.findServersToRestart(context);
+        stopped = new StoppedReplicas(context);
+        List<ServerName> withStoppedReplicas = stopped.serversToRestart();
         serversToRestart = context.findRunning(
-                server -> !server.stoppedReplicas().isEmpty() || withInactiveStreams.contains(server.name()));
+                server -> withStoppedReplicas.contains(server.name()) || withInactiveStreams.contains(server.name()));
     }
 
     @Override
@@ -157,7 +162,8 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
             addCommonWarnings(); // The steps only wait, but their verification has a repair to make.
             return finish(new Strategy(null, describeStrategy()));
         }
-        return result;
+        List<Refusal> halted = stopped.refuseHaltedStreams();
+        return result instanceof PlanResult.NothingToDo && !halted.isEmpty() ? new PlanResult.Refused(halted) : result;
     }
 
     private String describeStrategy() {
@@ -167,8 +173,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         if (serversToRestart.isEmpty()) {
             return "Each damaged replica is discarded, and copied again from a complete one. Consumers keep their positions.";
         }
-        return context.findRunning(server -> !server.stoppedReplicas().isEmpty())
-                        .isEmpty()
+        return stopped.serversToRestart().isEmpty()
                 ? "A follower that has become the only replica of its stream takes over only when its server restarts."
                 : "A replica that has stopped after a write error continues only when its server restarts.";
     }
@@ -202,20 +207,15 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
     }
 
     private String describeStoppedReplicas(ServerName server) {
-        ServerState state = context.snapshot().server(server).orElseThrow();
-        if (state.stoppedReplicas().isEmpty()) {
-            return Messages.format(
-                    "The only replica of %s accepts writes only after a restart.",
-                    ServerHealth.inactiveStreamsOf(state).stream()
-                            .map(stream -> StreamPath.of(stream.account(), stream.stream()))
-                            .toList());
+        if (stopped.serversToRestart().contains(server)) {
+            return stopped.explainRestart(server);
         }
-        List<String> streams = state.stoppedReplicas().stream()
-                .map(error -> StreamPath.of(error.account(), error.stream()))
-                .distinct()
-                .toList();
+        ServerState state = context.snapshot().server(server).orElseThrow();
         return Messages.format(
-                "The server has stopped %s after a write error. Make sure that its disk works and has room.", streams);
+                "The only replica of %s accepts writes only after a restart.",
+                ServerHealth.inactiveStreamsOf(state).stream()
+                        .map(stream -> StreamPath.of(stream.account(), stream.stream()))
+                        .toList());
     }
 
     private void moveReplica(StreamAssessment stream, MoveReplica move) {
