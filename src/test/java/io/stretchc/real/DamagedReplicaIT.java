@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.real.FaultyCluster.Shape;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,7 +117,7 @@ final class DamagedReplicaIT {
 
     @Test
     @Tag("long")
-    void damageAfterThePlanStopsApplyAndNoReplicaIsDiscardedWithoutACompleteOne() throws Exception {
+    void damageAfterThePlanStopsApplyAndNoReplicaIsDiscardedUnsaved() throws Exception {
         try (var cluster = new FaultyCluster(new Shape("2.15.4", 3, FIRST_PORT), home)) {
             fill(cluster, Kind.LOG);
             cluster.declare(declaration(Kind.LOG, 1, "left"));
@@ -126,9 +128,12 @@ final class DamagedReplicaIT {
             startApplications(cluster, Kind.LOG);
 
             assertThat(cluster.applyLastPlan().code()).isIn(4, 5);
-            assertRefused(
-                    cluster.plan(), "no replica is known to have all messages", "`n1` has", "`n2` has", "`n3` has");
             assertThat(cluster.peersOf(STREAM)).containsExactly("n1", "n2", "n3");
+
+            assertSucceeds(cluster.plan());
+            assertThat(cluster.lastPlan().needsApprovalById()).isTrue();
+            assertThat(cluster.lastPlan().steps())
+                    .anyMatch(step -> step.action().equals(new CopyStores(List.of(new ServerName("n1")))));
         }
     }
 

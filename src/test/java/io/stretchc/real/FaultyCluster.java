@@ -264,9 +264,7 @@ final class FaultyCluster implements AutoCloseable {
     /** Deletes one block of messages from a replica while its server is down, and waits until the server is back. */
     void deleteBlock(String server, String stream, int block) throws IOException {
         long count = replicaState(server, stream).path("messages").asLong();
-        ProcessHandle process = processOf(server);
-        process.destroy();
-        process.onExit().join();
+        stop(server);
         Path messages = storeOf(server).resolve("jetstream/APP/streams/" + stream + "/msgs");
         Files.delete(messages.resolve(block + ".blk"));
         Files.deleteIfExists(messages.resolve("index.db")); // 2.10.27 would report the counts of this index
@@ -283,11 +281,15 @@ final class FaultyCluster implements AutoCloseable {
 
     /** Stops a server with SIGTERM, and starts it again. */
     void restartAfter(String server, Downtime downtime) throws IOException {
+        stop(server);
+        downtime.pass();
+        start(server);
+    }
+
+    private void stop(String server) {
         ProcessHandle process = processOf(server);
         process.destroy();
         process.onExit().join();
-        downtime.pass();
-        start(server);
     }
 
     Path storeOf(String server) {
@@ -322,6 +324,11 @@ final class FaultyCluster implements AutoCloseable {
      * once.
      */
     void proposeConsumerPeers(String stream, String consumer, List<String> peers) {
+        prepareConsumerProposal(stream, consumer, peers).run();
+    }
+
+    /** Returns the sending of such a proposal, which also works after the consumer was deleted. */
+    Runnable prepareConsumerProposal(String stream, String consumer, List<String> peers) {
         JsonNode info = api("CONSUMER.INFO." + stream + "." + consumer, "");
         String group =
                 askServer(info.at("/cluster/leader").asText(), "JSZ", RAFT_DETAILS)
@@ -345,7 +352,7 @@ final class FaultyCluster implements AutoCloseable {
                         group,
                         peerIds,
                         new ServerName(peers.get(0)).peerId());
-        system.requestAll("$NRG.P._meta_", ASSIGN_CONSUMER_OPERATION + assignment);
+        return () -> system.requestAll("$NRG.P._meta_", ASSIGN_CONSUMER_OPERATION + assignment);
     }
 
     /** Runs a command while these servers run for only a tenth of the time. */
@@ -385,6 +392,14 @@ final class FaultyCluster implements AutoCloseable {
     /** Connects a further client of the account {@code APP}. */
     TestClient connect() {
         return TestClient.connect(clientOptions("app"));
+    }
+
+    /** Connects a client of the account {@code APP} that starts on this server. */
+    TestClient connectTo(String server) {
+        int port = shape.firstPort() + Integer.parseInt(server.substring(1));
+        return TestClient.connect(RealCluster.clientOptions("nats://127.0.0.1:" + port)
+                .userInfo("app", PASSWORD)
+                .build());
     }
 
     /** Creates a stream from the members of a YAML mapping. */

@@ -15,6 +15,7 @@ import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
@@ -95,14 +96,18 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
 
     /** The leader writes the archive, which would replace an earlier backup that has the missing messages. */
     static Optional<String> findIncompleteLeader(StreamState stream, ClusterSnapshot snapshot) {
-        boolean isDamaged = ReplicaDamage.find(snapshot, stream)
+        Optional<ReplicaDamage> damage = ReplicaDamage.find(snapshot, stream)
                 .or(() -> ReplicaDamage.ofLeaderBehind(stream))
-                .filter(ReplicaDamage::lacksCompleteLeader)
-                .isPresent();
-        if (isDamaged) {
+                .filter(ReplicaDamage::lacksCompleteLeader);
+        if (damage.isPresent()) {
+            ServerName leader = stream.live().leader();
             return Optional.of(Messages.format(
-                    "its leader `%s` lacks messages that another replica has (%s); `stretchc status` shows the repair",
-                    stream.live().leader(), stream.describeReplicas()));
+                    "its leader `%s` %s (%s); `stretchc status` shows the repair",
+                    leader,
+                    damage.get().lackingServers().contains(leader)
+                            ? "lacks messages that another replica has"
+                            : "differs from another replica",
+                    stream.describeReplicas()));
         }
         if (stream.live().comparison() == null
                 && ReplicaReadings.of(snapshot, stream).mayLeaderBeIncomplete()) {

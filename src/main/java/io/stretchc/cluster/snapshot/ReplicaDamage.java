@@ -1,98 +1,211 @@
 package io.stretchc.cluster.snapshot;
 
+import io.stretchc.cluster.snapshot.ComparedReplicas.Difference;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.Quorum;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * A stream of which a reachable replica is known to lack messages that another has.
+ * A stream whose reachable replicas are known to differ. Each replica is complete, damaged or unknown; {@link ReplicaVote}
+ * decides that. A damaged one lacks messages, has missed deletions, or both.
  *
- * @param damaged the servers of those replicas, sorted; never empty
+ * @param completeServers the only servers from which the stream may be copied; empty if there is none, or none yet
+ * @param damaged the servers whose replica differs from a complete one, sorted; never empty
  */
-public record ReplicaDamage(StreamState stream, List<ServerName> damaged) {
+public record ReplicaDamage(
+        StreamState stream,
+        ComparedReplicas comparison,
+        List<ServerName> completeServers,
+        List<ServerName> damaged,
+        Basis basis) {
+    /** Why the complete replicas count as such. */
+    public enum Basis {
+        PROOF("the others cannot be right"),
+        RESTARTS("only the others can have changed at a restart, or begun incomplete"),
+        MAJORITY("they are the majority, which is no proof"),
+        ORIGINAL("the others are on stand-ins"),
+        LEADER("clients read it, and nothing shows which is right"),
+        SIZE("it has the most messages, and nothing shows which is right"),
+        NONE("");
+
+        private final String reason;
+
+        Basis(String reason) {
+            this.reason = reason;
+        }
+    }
 
     /** Returns the damage of a stream; empty if it has none, or if that is unknown. */
     public static Optional<ReplicaDamage> find(ClusterSnapshot snapshot, StreamState stream) {
-        return from(stream, ComparedReplicas.of(snapshot, stream).orElse(ComparedReplicas.MATCHING));
+        return from(snapshot, stream, ComparedReplicas.of(snapshot, stream).orElse(ComparedReplicas.MATCHING));
     }
 
-    /** A leader that is {@linkplain StreamState#findReplicaAheadOfLeader behind a follower} is another kind of fault. */
-    public static Optional<ReplicaDamage> from(StreamState stream, ComparedReplicas comparison) {
-        var damaged = new TreeSet<>(comparison.incompleteServers());
-        damaged.addAll(stream.findRenumberedServers());
-        return damaged.isEmpty() || stream.findReplicaAheadOfLeader().isPresent()
-                ? Optional.empty()
-                : Optional.of(new ReplicaDamage(stream, List.copyOf(damaged)));
+    /**
+     * A leader that is {@linkplain #ofLeaderBehind behind a follower} is another kind of fault. So are acknowledged messages
+     * that a replica has yet to remove, as long as nothing else differs.
+     */
+    public static Optional<ReplicaDamage> from(
+            ClusterSnapshot snapshot, StreamState stream, ComparedReplicas comparison) {
+        boolean differs = comparison.differences().stream().anyMatch(difference -> !difference.acknowledged())
+                || !stream.findRenumberedServers().isEmpty();
+        return differs && stream.findReplicaAheadOfLeader().isEmpty()
+                ? Optional.of(new ReplicaVote(snapshot, stream, comparison).decide())
+                : Optional.empty();
     }
 
     /** Returns the damage of a stream whose leader lacks the last messages of a follower. */
     public static Optional<ReplicaDamage> ofLeaderBehind(StreamState stream) {
-        return stream.findReplicaAheadOfLeader()
-                .map(ahead -> new ReplicaDamage(
-                        stream, List.of(Objects.requireNonNull(stream.live().leader()))));
+        return stream.findReplicaAheadOfLeader().map(ahead -> {
+            ServerName leader = Objects.requireNonNull(stream.live().leader());
+            var difference = new Difference(leader, ahead.server(), /* acknowledged= */ false, /* truncated= */ true);
+            return new ReplicaDamage(
+                    stream,
+                    new ComparedReplicas(List.of(difference), List.of()),
+                    List.of(ahead.server()),
+                    List.of(leader),
+                    Basis.PROOF);
+        });
     }
 
-    /**
-     * Returns the servers from which the damaged replicas can be rebuilt. A single replica with gaps that the settings of
-     * the stream do not explain is not among them: it is probably damaged too.
-     */
-    public List<ServerName> completeServers() {
-        List<Replica> undamaged = findUndamaged();
-        boolean isUnconfirmed = undamaged.size() == 1 && undamaged.get(0).countGaps() > 0 && !canHaveGaps();
-        return isUnconfirmed
-                ? List.of()
-                : undamaged.stream().map(Replica::server).toList();
-    }
-
-    private List<Replica> findUndamaged() {
+    /** Returns the peers whose replica could not be compared, as while it catches up. */
+    public List<ServerName> unknownServers() {
         return stream.live().replicas().stream()
-                .filter(replica -> !damaged.contains(replica.server()))
-                .filter(replica ->
-                        stream.members().stream().anyMatch(member -> member.is(replica.server()) && member.keepsUp()))
+                .map(Replica::server)
+                .filter(server -> stream.hasMember(server) && !isComplete(server) && !damaged.contains(server))
                 .toList();
     }
 
-    private boolean canHaveGaps() {
-        ParsedStreamConfig config = stream.config().parsed();
-        return !stream.config().hasLimitsRetention()
-                || config.canExpireInteriorMessages()
-                || config.allowsRollups()
-                || config.mirror().isPresent();
+    public boolean isComplete(ServerName server) {
+        return completeServers.contains(server);
     }
 
-    /** Returns whether the stream has no leader, or one that lacks messages. New replicas are copied from the leader. */
+    /** Returns whether the stream has no leader that is known to be complete. New replicas are copied from the leader. */
     public boolean lacksCompleteLeader() {
         ServerName leader = stream.live().leader();
-        return leader == null || damaged.contains(leader);
+        return leader == null || !isComplete(leader);
     }
 
-    /**
-     * Returns how many messages the other replicas can have at most that are missing on one of the given servers. That is 0
-     * only for undamaged replicas without gaps.
-     */
+    /** Returns the damaged servers that lack messages which a complete replica has. */
+    public List<ServerName> lackingServers() {
+        List<ServerName> renumbered = stream.findRenumberedServers();
+        return damaged.stream()
+                .filter(server -> renumbered.contains(server)
+                        || completeServers.stream().anyMatch(complete -> comparison.lacks(server, complete)))
+                .toList();
+    }
+
+    /** Returns the damaged servers that have messages which a complete replica has removed. */
+    public List<ServerName> staleServers() {
+        return damaged.stream()
+                .filter(server -> completeServers.stream().anyMatch(complete -> comparison.lacks(complete, server)))
+                .toList();
+    }
+
+    /** Says how the replicas differ and what each has, in a sentence. */
+    public String describe() {
+        List<ServerName> lacking = lackingServers();
+        List<ServerName> stale = staleServers();
+        var clauses = new ArrayList<String>();
+        if (!lacking.isEmpty()) {
+            clauses.add(Messages.format("%s [lacks|lack] messages that another replica has", lacking));
+        }
+        if (!stale.isEmpty()) {
+            clauses.add(Messages.format("%s [has|have] messages that another replica has removed or lost", stale));
+        }
+        return (clauses.isEmpty() ? "The replicas differ" : String.join(", and ", clauses)) + ": "
+                + stream.describeReplicas() + ".";
+    }
+
+    /** Says why the complete replicas count as such, in a sentence. There must be some. */
+    public String explainChoice() {
+        return Messages.format("%s [counts|count] as complete, because %s.", completeServers, basis.reason);
+    }
+
+    /** Returns the most messages that the other replicas can have and one of these servers lacks. */
     public long countAtRiskIfOnlyOneRemainsOf(List<ServerName> servers) {
-        return stream.live().replicas().stream()
-                .filter(replica -> servers.contains(replica.server()))
-                .mapToLong(this::countAtRiskIfOnlyRemains)
+        return replicasOn(servers)
+                .mapToLong(kept -> countPossiblyMissing(kept, othersOf(kept)))
                 .max()
                 .orElse(0);
     }
 
-    private long countAtRiskIfOnlyRemains(Replica kept) {
-        List<Replica> others = stream.live().replicas().stream()
-                .filter(replica -> !replica.server().equals(kept.server()))
+    /** Returns the servers that a repair discards, and that may have messages which a complete replica lacks. */
+    public List<ServerName> serversToSave() {
+        return countAtRiskIfOnlyOneRemainsOf(completeServers) == 0
+                ? List.of()
+                : Stream.concat(damaged.stream(), unknownServers().stream()).toList();
+    }
+
+    /**
+     * Returns the most messages that clients may have deleted, and that the stream has once only one of these servers remains.
+     * That is 0 if a complete majority is kept, and either has the leader or has never restarted.
+     */
+    public long countPossiblyRestoredBy(List<ServerName> servers) {
+        boolean isEstablished = completeServers.containsAll(servers)
+                && Quorum.isReached(completeServers.size(), stream.members().size())
+                && (!lacksCompleteLeader() || basis == Basis.RESTARTS);
+        if (isEstablished) {
+            return 0;
+        }
+        return replicasOn(servers)
+                .flatMapToLong(kept -> othersOf(kept).stream()
+                        .filter(other -> mayHaveDeleted(other.server(), kept.server()))
+                        .mapToLong(other -> countPossiblyMissing(other, List.of(kept))))
+                .max()
+                .orElse(0);
+    }
+
+    /** The gaps of a leader count even where no difference shows, because clients read them. */
+    private boolean mayHaveDeleted(ServerName server, ServerName holder) {
+        boolean isDamagedLeader = server.equals(stream.live().leader()) && !isComplete(server);
+        boolean isLossProven =
+                comparison.isTruncated(server) || stream.findRenumberedServers().contains(server);
+        return !isLossProven && (isDamagedLeader || comparison.lacks(server, holder));
+    }
+
+    /**
+     * Returns how many messages a server lacks at least, of those that one other replica has. Unlike the upper bound, this
+     * does not grow while clients overwrite keys.
+     */
+    public long countKnownMissingOn(ServerName server) {
+        return stream.replicaOn(server).stream()
+                .flatMapToLong(own -> othersOf(own).stream()
+                        .filter(other -> comparison.lacksNeeded(server, other.server()))
+                        .mapToLong(other -> Math.max(1, other.messages() - own.messages())))
+                .max()
+                .orElse(0);
+    }
+
+    /** No server reports where the gaps of a follower are, so each gap of this replica can hide a message of another. */
+    private long countPossiblyMissing(Replica own, List<Replica> others) {
+        List<ServerName> unknown = unknownServers();
+        long earliestStart = others.stream()
+                .filter(other -> comparison.lacksNeeded(own.server(), other.server())
+                        || unknown.contains(other.server())
+                        || unknown.contains(own.server()))
+                .mapToLong(Replica::startSequence)
+                .reduce(own.startSequence(), Math::min);
+        long latestEnd = others.stream()
+                .filter(other -> comparison.isTruncated(own.server()))
+                .mapToLong(Replica::lastSequence)
+                .reduce(own.lastSequence(), Math::max);
+        long absent = (own.startSequence() - earliestStart) + own.countGaps() + (latestEnd - own.lastSequence());
+        return Math.min(absent, others.stream().mapToLong(Replica::messages).sum());
+    }
+
+    private Stream<Replica> replicasOn(List<ServerName> servers) {
+        return stream.live().replicas().stream().filter(replica -> servers.contains(replica.server()));
+    }
+
+    private List<Replica> othersOf(Replica own) {
+        return stream.live().replicas().stream()
+                .filter(replica -> !replica.server().equals(own.server()))
                 .toList();
-        long earliestStart =
-                others.stream().mapToLong(Replica::startSequence).min().orElse(kept.startSequence());
-        long missingAtStart = damaged.contains(kept.server()) ? Math.max(0, kept.startSequence() - earliestStart) : 0;
-        long missingAtEnd = stream.findReplicaAheadOfLeader()
-                .map(ahead -> ahead.lastSequence() - kept.lastSequence())
-                .orElse(0L);
-        return Math.min(
-                kept.countGaps() + missingAtStart + missingAtEnd,
-                others.stream().mapToLong(Replica::messages).sum());
     }
 }

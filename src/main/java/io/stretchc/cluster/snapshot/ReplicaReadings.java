@@ -101,10 +101,22 @@ public final class ReplicaReadings {
             return Optional.empty();
         }
         List<Difference> differences = confirmed.stream()
-                .filter(pair -> !pair.reversed().keepsAcknowledged())
-                .map(pair -> new Difference(pair.own.server(), pair.other.server(), pair.keepsAcknowledged()))
+                .filter(pair -> !pair.reversed().keepsAcknowledged() || pair.isAlwaysSmaller())
+                .map(pair -> new Difference(
+                        pair.own.server(),
+                        pair.other.server(),
+                        pair.keepsAcknowledged(),
+                        pair.endsEarlierAlthoughCurrent()))
                 .toList();
-        return Optional.of(new ComparedReplicas(differences));
+        List<ServerName> behind = differing.stream()
+                .filter(pair -> !pair.isComparable())
+                .map(Pair::serverBehind)
+                .filter(server ->
+                        keepsUp(stream, server) && !server.equals(stream.live().leader()))
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of(new ComparedReplicas(differences, differences.isEmpty() ? List.of() : behind));
     }
 
     /** Returns whether the readings so far do not rule out that the leader lacks messages. */
@@ -135,7 +147,8 @@ public final class ReplicaReadings {
                 .filter(replica -> stream.hasMember(replica.server()))
                 .map(this::seriesOf)
                 .toList();
-        List<Series> current = peers.stream().filter(this::keepsUp).toList();
+        List<Series> current =
+                peers.stream().filter(peer -> keepsUp(stream, peer.server())).toList();
         // A leader whose followers all lag is not known to be complete either.
         List<Series> references = current.size() > 1 ? current : peers;
         ParsedStreamConfig config = stream.config().parsed();
@@ -155,20 +168,19 @@ public final class ReplicaReadings {
     }
 
     /** Where acknowledgements remove messages, a server does so only as fast as its replicas of the consumers follow. */
-    private boolean keepsUp(Series series) {
-        ServerName server = series.server();
+    static boolean keepsUp(StreamState stream, ServerName server) {
         if (stream.live().leader() == null || server.equals(stream.live().leader())) {
             return true;
         }
         Stream<Member> consumerPeers = stream.consumers().stream()
-                .filter(consumer -> isConsumedAway() && consumer.live() != null)
+                .filter(consumer -> isConsumedAway(stream) && consumer.live() != null)
                 .flatMap(consumer -> consumer.members().stream());
         return Stream.concat(stream.members().stream(), consumerPeers)
                 .filter(member -> member.is(server))
                 .allMatch(Member::keepsUp);
     }
 
-    private boolean isConsumedAway() {
+    private static boolean isConsumedAway(StreamState stream) {
         return stream.config().isWorkQueue() || stream.config().hasInterestRetention();
     }
 
@@ -235,11 +247,20 @@ public final class ReplicaReadings {
             boolean isOwnNotFarBehind = own.max(Replica::lastSequence) >= other.min(Replica::lastSequence)
                     || own.isAlwaysAbove(other, Replica::countRemoved)
                     || endsEarlierAlthoughCurrent();
-            return keepsUp(other) && hasOtherCaughtUp && isOwnNotFarBehind;
+            return keepsUp(stream, other.server()) && hasOtherCaughtUp && isOwnNotFarBehind;
+        }
+
+        /** Acknowledged messages that a replica keeps explain its gaps, but cannot make it the smaller one. */
+        boolean isAlwaysSmaller() {
+            return other.isAlwaysAbove(own, Replica::messages);
+        }
+
+        ServerName serverBehind() {
+            return own.max(Replica::lastSequence) < other.max(Replica::lastSequence) ? own.server() : other.server();
         }
 
         /** A follower that was seen to catch up is only behind. Snapshots of earlier versions do not show that. */
-        private boolean endsEarlierAlthoughCurrent() {
+        boolean endsEarlierAlthoughCurrent() {
             return other.server().equals(stream.live().leader())
                     && other.isAlwaysAbove(own, Replica::lastSequence)
                     && stream.members().stream()
@@ -273,7 +294,7 @@ public final class ReplicaReadings {
 
         /** Also holds in a bucket that grows. Each sequence by which the other replica is ahead may be a new message. */
         private boolean hasFewerInEachReading() {
-            if (isConsumedAway() || config.expiresMessages()) {
+            if (isConsumedAway(stream) || config.expiresMessages()) {
                 return false;
             }
             return IntStream.range(0, readings.size()).allMatch(index -> {
@@ -327,7 +348,7 @@ public final class ReplicaReadings {
          * The floors were read at another moment, so they may be behind by as much as that start has moved since.
          */
         private boolean haveConsumersPassedSurplus() {
-            if (!isConsumedAway() || !own.isAlwaysAbove(other, Replica::startSequence)) {
+            if (!isConsumedAway(stream) || !own.isAlwaysAbove(other, Replica::startSequence)) {
                 return false;
             }
             if (stream.consumers().isEmpty()) {

@@ -99,6 +99,12 @@ public record ServerState(
         return uptime().filter(uptime -> uptime.toMinutes() == 0).isPresent();
     }
 
+    /** Returns when it started, by its own clock; empty if it did not report that. */
+    public Optional<Instant> startTime() {
+        return Optional.ofNullable(live.started())
+                .map(started -> OffsetDateTime.parse(started).toInstant());
+    }
+
     /** Returns the time at which it replied, by its own clock; empty if it did not report that. */
     public Optional<Instant> time() {
         return Optional.ofNullable(live.links())

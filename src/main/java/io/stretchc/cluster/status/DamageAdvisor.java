@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.BlockedPeers;
 import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.OriginProgress;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Instruction.Nats;
@@ -68,10 +69,11 @@ record DamageAdvisor(StatusInputs inputs) {
                 .findFirst();
     }
 
-    /** Replicas that lack messages are rebuilt by a plan. */
+    /** Replicas that differ in any other way are rebuilt by a plan. */
     private Optional<NextStep> removeAcknowledgedMessages(StreamState stream) {
         List<ServerName> holders = ReplicaChecks.compare(inputs.context(), stream)
-                .filter(comparison -> comparison.incompleteServers().isEmpty())
+                .filter(comparison -> ReplicaDamage.from(inputs.context().snapshot(), stream, comparison)
+                        .isEmpty())
                 .map(ComparedReplicas::serversWithAcknowledgedMessages)
                 .orElse(List.of());
         if (holders.isEmpty()) {

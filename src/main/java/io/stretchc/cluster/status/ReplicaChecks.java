@@ -10,6 +10,7 @@ import static io.stretchc.cluster.status.ProblemKind.MESSAGES_LOST;
 import static io.stretchc.cluster.status.ProblemKind.REPLICAS_DIFFER;
 
 import io.stretchc.cluster.snapshot.ComparedReplicas;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
@@ -61,16 +62,10 @@ final class ReplicaChecks {
 
     private static void reportDifferences(
             CheckContext context, StreamState stream, ComparedReplicas comparison, FindingCollector findings) {
-        List<ServerName> incomplete = comparison.incompleteServers();
+        Optional<ReplicaDamage> damage = ReplicaDamage.from(context.snapshot(), stream, comparison);
         List<ServerName> withAcknowledged = comparison.serversWithAcknowledgedMessages();
-        if (!incomplete.isEmpty()) {
-            report(
-                    stream,
-                    incomplete,
-                    findings,
-                    text(
-                            "%s [lacks|lack] messages that another replica has: %s.",
-                            incomplete, stream.describeReplicas()));
+        if (damage.isPresent()) {
+            report(stream, damage.get().damaged(), findings, damage.get().describe());
         } else if (!withAcknowledged.isEmpty() && InterestCleanup.isPending(context, stream, withAcknowledged)) {
             InterestCleanup.note(context, stream, withAcknowledged, findings);
         } else if (!withAcknowledged.isEmpty()) {

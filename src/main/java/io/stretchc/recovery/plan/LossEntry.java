@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleted the messages that the plan deletes; null for every other entry
  * @param possibleHolders unreachable peers of connected clusters that are not declared lost, and may have the stream
  * @param offline what becomes of a stream whose whole cluster is offline; null for every other entry
+ * @param choice which of the differing replicas the plan keeps; null for every other entry
  */
 public record LossEntry(
         @JsonProperty("account") String account,
@@ -44,7 +45,23 @@ public record LossEntry(
         List<String> possibleHolders,
 
         @JsonProperty("offline") @Stored(optional = true) @Nullable
-        Offline offline) {
+        Offline offline,
+
+        @JsonProperty("choice") @Stored(optional = true) @Nullable
+        ReplicaChoice choice) {
+    /**
+     * What a plan does with replicas that differ.
+     *
+     * @param kept the servers of which one decides what the stream has afterwards
+     * @param damaged the servers whose replica differs from a complete one
+     * @param restored the most messages that the stream has afterwards, although clients may have deleted them
+     */
+    public record ReplicaChoice(
+            @JsonProperty("kept") List<ServerName> kept,
+            @JsonProperty("damaged") List<ServerName> damaged,
+
+            @JsonProperty("restored") @Stored(optional = true)
+            long restored) {}
 
     /** What becomes of a stream whose messages stay in the stores of an offline cluster. */
     public enum Offline {
@@ -79,7 +96,19 @@ public record LossEntry(
             String reason,
             @Nullable Backup backup,
             @Nullable Deletion deleted) {
-        this(account, stream, impact, survivors, messages, lastSequence, reason, backup, deleted, List.of(), null);
+        this(
+                account,
+                stream,
+                impact,
+                survivors,
+                messages,
+                lastSequence,
+                reason,
+                backup,
+                deleted,
+                List.of(),
+                null,
+                null);
     }
 
     /** An entry for a stream of which the plan itself deletes no message. */
@@ -122,6 +151,7 @@ public record LossEntry(
                 null,
                 null,
                 possibleHolders,
+                null,
                 null);
     }
 
@@ -138,7 +168,8 @@ public record LossEntry(
                 null,
                 null,
                 List.of(),
-                outcome);
+                outcome,
+                null);
     }
 
     public StreamId id() {
@@ -153,6 +184,16 @@ public record LossEntry(
         return impact == Impact.MEMORY_EMPTIED
                 || (impact == Impact.MESSAGES_DELETED
                         && new Deletion(messages, /* upperBound= */ false).equals(deleted));
+    }
+
+    /** Returns the most messages that the plan deletes. */
+    public long countDeleted() {
+        return deleted == null ? 0 : deleted.messages();
+    }
+
+    /** Returns how many sequences up to the last had no message when the plan was made. */
+    public long countRemoved() {
+        return lastSequence - messages;
     }
 
     private long affectedMessages() {
@@ -186,7 +227,8 @@ public record LossEntry(
                 from,
                 deleted,
                 possibleHolders,
-                offline);
+                offline,
+                choice);
     }
 
     /** The impact on a stream's data. */
@@ -227,7 +269,7 @@ public record LossEntry(
         /** A replica lacks messages, but the plan keeps one that has them. */
         @JsonProperty("replica_damaged")
         REPLICA_DAMAGED,
-        /** The replicas differ, and the plan may discard one that has messages which the remaining ones lack. */
+        /** The replicas differ, and the plan may discard messages that only some have, or bring deleted ones back. */
         @JsonProperty("replica_discarded")
         REPLICA_DISCARDED;
 

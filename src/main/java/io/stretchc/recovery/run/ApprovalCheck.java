@@ -16,6 +16,7 @@ import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.ConsumerLoss.Outcome;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LossEntry.Impact;
+import io.stretchc.recovery.plan.LossEntry.ReplicaChoice;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.risk.ConsumerResets;
@@ -385,8 +386,27 @@ public final class ApprovalCheck {
         }
         return lossesOf(loss.id()).stream()
                 .anyMatch(other -> severity(loss) == 0
-                        ? other.impact() == loss.impact()
+                        ? other.impact() == loss.impact() && isChoiceWithin(loss, other)
                         : severity(other) >= severity(loss) && other.lastSequence() <= loss.lastSequence());
+    }
+
+    /**
+     * Returns whether the same replicas are kept, at no greater risk. Each message that clients have removed since the
+     * approval leaves a gap, which raises the bounds without putting anything at risk.
+     */
+    private static boolean isChoiceWithin(LossEntry present, LossEntry approved) {
+        ReplicaChoice choice = present.choice();
+        ReplicaChoice approvedChoice = approved.choice();
+        if (choice == null || approvedChoice == null) {
+            return choice == null;
+        }
+        long removedSince = Math.max(0, present.countRemoved() - approved.countRemoved());
+        boolean keepsDiscarded = choice.kept().stream()
+                .anyMatch(server -> approvedChoice.damaged().contains(server)
+                        && !approvedChoice.kept().contains(server));
+        return !keepsDiscarded
+                && present.countDeleted() <= approved.countDeleted() + removedSince
+                && choice.restored() <= approvedChoice.restored() + removedSince;
     }
 
     /** Ranks what the loss of replicas does to a stream: nothing, the loss of its quorum, or of all its replicas. */

@@ -5,7 +5,9 @@ import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LossEntry.ReplicaChoice;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.risk.GuardedActions;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -16,6 +18,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a step from discarding a replica, or from copying one, unless the replicas match or the plan lists their
@@ -64,19 +67,16 @@ record ReplicaGuard(Plan plan, GuardedActions guarded) {
                         .filter(damage -> !isApproved(action, damage)))
                 .findFirst();
         if (unapproved.isPresent()) {
-            StreamState stream = unapproved.get().stream();
             throw ApplyFailure.stopped(
                     Reason.REPLICA_DAMAGED,
                     """
-                    step %s could lose messages of stream `%s`
+                    step %s could lose or restore messages of stream `%s`
 
-                    The step was not performed. %s [lacks|lack] messages, which the plan does not allow for: %s.
-
+                    The step was not performed, because the plan does not allow for this difference. %s
                     Create a new plan. It repairs the stream first, or lists these messages as data at risk.""",
                     StepLabels.idAndTitle(step),
-                    StreamId.of(stream).path(),
-                    unapproved.get().damaged(),
-                    stream.describeReplicas());
+                    StreamId.of(unapproved.get().stream()).path(),
+                    unapproved.get().describe());
         }
     }
 
@@ -91,19 +91,41 @@ record ReplicaGuard(Plan plan, GuardedActions guarded) {
                         || ReplicaReadings.of(snapshot, stream).mayLeaderBeIncomplete());
     }
 
+    /** Writes come first in a failover, so it need not list a difference that its steps cannot turn into a loss. */
     private boolean isApproved(Action action, ReplicaDamage damage) {
         StreamId stream = StreamId.of(damage.stream());
-        List<LossEntry> listed = plan.losses().stream()
+        Optional<LossEntry> listed = plan.losses().stream()
                 .filter(loss -> loss.id().equals(stream) && loss.impact().isAboutDamage())
-                .toList();
-        // A repair that stops the damaged leader discards nothing that matters.
-        boolean stopsDamaged =
-                action.stoppedServer() != null && damage.damaged().contains(action.stoppedServer());
-        boolean keepsMessages = !damage.lacksCompleteLeader()
-                || stopsDamaged
-                || ReplicaEffect.of(action, damage.stream()) == ReplicaEffect.COPIES;
-        boolean isLossApproved = listed.stream().anyMatch(loss -> loss.deleted() != null);
-        return isLossApproved || (keepsMessages && (isFailover() || !listed.isEmpty()));
+                .findFirst();
+        if (listed.isEmpty() && !isFailover()) {
+            return false;
+        }
+        if (ReplicaEffect.of(action, damage.stream()) == ReplicaEffect.COPIES) {
+            return true;
+        }
+        long bound = listed.map(LossEntry::countDeleted).orElse(0L);
+        ReplicaChoice choice = listed.map(LossEntry::choice).orElse(null);
+        List<ServerName> remaining = findDecidingServers(action, damage);
+        return !remaining.isEmpty()
+                && remaining.stream()
+                        .allMatch(server ->
+                                mayDecide(server, damage, choice) && damage.countKnownMissingOn(server) <= bound);
+    }
+
+    /** Returns the servers from which the stream is copied afterwards: its leader, unless the step stops a damaged one. */
+    private static List<ServerName> findDecidingServers(Action action, ReplicaDamage damage) {
+        ServerName stopped = action.stoppedServer();
+        return stopped != null && damage.damaged().contains(stopped)
+                ? damage.completeServers()
+                : Stream.ofNullable(damage.stream().live().leader()).toList();
+    }
+
+    /** A replica that the plan calls damaged decides only if the plan says so, and any other only while it is complete. */
+    private static boolean mayDecide(ServerName server, ReplicaDamage damage, @Nullable ReplicaChoice choice) {
+        if (choice != null && choice.damaged().contains(server)) {
+            return choice.kept().contains(server);
+        }
+        return damage.isComplete(server);
     }
 
     private boolean isFailover() {

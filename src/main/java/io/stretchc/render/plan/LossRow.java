@@ -117,7 +117,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
             case STREAM_DELETED -> row(loss, Severity.TOTAL_LOSS, describeDeletion(loss), "stream is deleted");
             case FEWER_SITES -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "replicas in fewer sites");
             case FEWER_REPLICAS -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "fewer replicas");
-            case REPLICA_DISCARDED -> row(loss, Severity.PARTIAL_LOSS, describeDeletion(loss), "replicas differ");
+            case REPLICA_DISCARDED -> row(loss, Severity.PARTIAL_LOSS, describeDifference(loss), "replicas differ");
             case REPLICA_DAMAGED -> row(loss, Severity.NONE, "none", "a complete replica is kept");
             case MAJORITY_ALIVE -> row(loss, Severity.NONE, "none", "quorum intact");
             case SINGLE_ALIVE -> row(loss, Severity.NONE, "none", "its only replica is up");
@@ -141,6 +141,15 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
 
     private static String describeSurvivors(LossEntry loss) {
         return Messages.formatCount(loss.survivors().size(), "replica") + " left";
+    }
+
+    private static String describeDifference(LossEntry loss) {
+        LossEntry.ReplicaChoice choice = loss.choice();
+        if (choice == null || choice.restored() == 0) {
+            return describeDeletion(loss);
+        }
+        String deletions = "up to " + Messages.formatCount(choice.restored(), "deletion");
+        return loss.deleted() == null ? deletions : describeDeletion(loss) + ", " + deletions;
     }
 
     private static String describeDeletion(LossEntry loss) {

@@ -53,8 +53,9 @@ final class ReplicaProbeTest {
         IntUnaryOperator complete = reading -> reading < readingAfterPurge ? 36 : 33;
 
         assertThat(compare(complete, reading -> complete.applyAsInt(reading) - 2)
-                        .incompleteServers())
-                .containsExactly(new ServerName("b"));
+                        .differences())
+                .extracting(ComparedReplicas.Difference::lacking)
+                .containsOnly(new ServerName("b"));
     }
 
     @Test

@@ -111,8 +111,7 @@ final class ReplicaReadingsTest {
         int maxEventsPerReading = workload == Workload.WORK_QUEUE ? 10 : 100;
         for (int seed = 0; seed < 60; seed++) {
             List<ServerName> damaged = List.of(SERVERS.get(seed % SERVERS.size()));
-            assertThat(compare(workload, seed, 1 + seed * 7 % maxEventsPerReading, damaged)
-                            .incompleteServers())
+            assertThat(lackingIn(compare(workload, seed, 1 + seed * 7 % maxEventsPerReading, damaged)))
                     .as("seed %s", seed)
                     .isEqualTo(damaged);
         }
@@ -168,7 +167,7 @@ final class ReplicaReadingsTest {
         ComparedReplicas comparison =
                 compareIdle("limits", "", replica(0, 97, 84, 180), replica(1, 97, 1, 180), replica(2, 97, 1, 180));
 
-        assertThat(comparison.incompleteServers()).isEqualTo(SERVERS);
+        assertThat(lackingIn(comparison)).isEqualTo(SERVERS);
     }
 
     @Test
@@ -176,7 +175,7 @@ final class ReplicaReadingsTest {
         ComparedReplicas comparison =
                 compareIdle("workqueue", "", replica(0, 180, 1, 180), replica(1, 177, 4, 180), replica(2, 177, 4, 180));
 
-        assertThat(comparison.incompleteServers()).isEmpty();
+        assertThat(lackingIn(comparison)).isEmpty();
         assertThat(comparison.serversWithAcknowledgedMessages()).containsExactly(SERVERS.get(0));
     }
 
@@ -185,7 +184,7 @@ final class ReplicaReadingsTest {
         ComparedReplicas comparison =
                 compareIdle("workqueue", "", replica(0, 97, 84, 180), replica(1, 178, 3, 180), replica(2, 178, 3, 180));
 
-        assertThat(comparison.incompleteServers()).containsExactly(SERVERS.get(0));
+        assertThat(lackingIn(comparison)).containsExactly(SERVERS.get(0));
     }
 
     @Test
@@ -196,9 +195,9 @@ final class ReplicaReadingsTest {
         ClusterSnapshot snapshot =
                 snapshotOf(world, List.of(replica(0, 177, 4, 180), replica(1, 180, 1, 180), replica(2, 180, 1, 180)));
 
-        assertThat(ReplicaReadings.compareIdle(snapshot, snapshot.streams().get(0))
-                        .orElseThrow()
-                        .incompleteServers())
+        assertThat(lackingIn(
+                        ReplicaReadings.compareIdle(snapshot, snapshot.streams().get(0))
+                                .orElseThrow()))
                 .containsExactly(SERVERS.get(0));
     }
 
@@ -207,7 +206,16 @@ final class ReplicaReadingsTest {
         Replica[] replicas = {replica(0, 97, 84, 180), replica(1, 180, 1, 180), replica(2, 180, 1, 180)};
 
         assertThat(compareIdle("limits", ",\"max_age\":1000000000", replicas)).isEqualTo(ComparedReplicas.MATCHING);
-        assertThat(compareIdle("limits", "", replicas).incompleteServers()).containsExactly(SERVERS.get(0));
+        assertThat(lackingIn(compareIdle("limits", "", replicas))).containsExactly(SERVERS.get(0));
+    }
+
+    private static List<ServerName> lackingIn(ComparedReplicas comparison) {
+        return comparison.differences().stream()
+                .filter(difference -> !difference.acknowledged())
+                .map(ComparedReplicas.Difference::lacking)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static Replica replica(int server, long messages, long first, long last) {

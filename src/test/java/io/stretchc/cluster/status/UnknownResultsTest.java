@@ -67,8 +67,13 @@ final class UnknownResultsTest {
         Instant now = Instant.parse(LINKS.serverTime());
         ClusterFixture.Stream stream = cluster.withClock("us_1", now).stream("foo");
         stream.retention = "interest";
-        stream.comparison = new ComparedReplicas(List.of(new ComparedReplicas.Difference(
-                new ServerName("us_1"), new ServerName("us_2"), /* acknowledged= */ true)));
+        stream.comparison = new ComparedReplicas(
+                List.of(new ComparedReplicas.Difference(
+                        new ServerName("us_1"),
+                        new ServerName("us_2"),
+                        /* acknowledged= */ true,
+                        /* truncated= */ false)),
+                List.of());
 
         stream.firstMessageTime = now.minusSeconds(179);
         Finding pending = findingOf(Invariant.IV209, cluster.snapshot());

@@ -41,7 +41,30 @@ final class RepairPlannerTest {
                         "Scale stream APP/foo to 1 replica",
                         "Scale stream APP/foo to 2 replicas",
                         "Scale stream APP/foo to 3 replicas");
-        assertThat(plan.losses()).allMatch(loss -> loss.impact().keepsAllMessages());
+        assertThat(plan.losses()).singleElement().satisfies(loss -> {
+            assertThat(loss.deleted()).isNull();
+            assertThat(loss.choice())
+                    .extracting(LossEntry.ReplicaChoice::restored)
+                    .isEqualTo(30L);
+        });
+    }
+
+    @Test
+    void aFollowerThatOnlyLacksMessagesNeedsNoApprovalById() {
+        assertThat(VerifiedPlans.of(world.damaged("foo", "us_1", 30))
+                        .plan(REPAIR)
+                        .needsApprovalById())
+                .isFalse();
+    }
+
+    @Test
+    void surplusMessagesInMemoryAreNotDiscardedBecauseTheyCannotBeSaved() {
+        world.stream("foo").storage = "memory";
+        world.damaged("foo", "emea_1", 10).damaged("foo", "us_2", 10);
+
+        assertThat(VerifiedPlans.of(world).refusals(REPAIR))
+                .extracting(Refusal::reason)
+                .containsExactly(Reason.REPLICA_DAMAGED);
     }
 
     @Test
@@ -89,7 +112,8 @@ final class RepairPlannerTest {
     @Test
     void aServerIsNotEmptiedIfItHasTheOnlyCompleteReplicaOfAnotherStream() {
         addUnplacedStream();
-        world.damaged("foo", "us_1", 30).damaged("bar", "emea_1", 10).damaged("bar", "us_2", 10);
+        world.damaged("foo", "us_1", 30).damaged("bar", "emea_1", 10).damaged("bar", "us_2", 20);
+        world.stream("bar").leader = "us_1";
 
         assertThat(VerifiedPlans.of(world).withoutCredentials().refusals(REPAIR))
                 .extracting(Refusal::reason)
@@ -97,13 +121,15 @@ final class RepairPlannerTest {
     }
 
     @Test
-    void ifEveryReplicaHasGapsNoneIsDiscarded() {
+    void ifAllReplicasDifferThePlanSaysWhatEachHas() {
         world.damaged("foo", "emea_1", 10).damaged("foo", "us_1", 20).damaged("foo", "us_2", 30);
 
-        assertThat(VerifiedPlans.of(world).refusals(REPAIR)).singleElement().satisfies(refusal -> {
-            assertThat(refusal.reason()).isEqualTo(Reason.REPLICA_DAMAGED);
-            assertThat(refusal.problem()).contains("`emea_1` has 90", "`us_1` has 80", "`us_2` has 70");
-        });
+        assertThat(VerifiedPlans.of(world).plan(REPAIR).losses())
+                .singleElement()
+                .satisfies(loss -> {
+                    assertThat(loss.countDeleted()).isEqualTo(10);
+                    assertThat(loss.reason()).contains("`emea_1` has 90", "`us_1` has 80", "`us_2` has 70");
+                });
     }
 
     @Test

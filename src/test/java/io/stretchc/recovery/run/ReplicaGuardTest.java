@@ -8,7 +8,13 @@ import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
 import java.util.List;
@@ -52,6 +58,46 @@ final class ReplicaGuardTest {
                 .filteredOn(step -> step.action().is(Trait.CHANGES_REPLICAS))
                 .isNotEmpty()
                 .noneMatch(step -> run.doneSteps().contains(step.id().text()));
+    }
+
+    @Test
+    void anApprovedLossDoesNotAllowScalingDownOntoAnotherReplica() {
+        ClusterFixture world = bucketWithDamagedFollower();
+        Plan plan = planRepair(world);
+        world.stream("foo").leader = "us_1";
+
+        assertThatThrownBy(() -> checkScaleDown(plan, world)).isInstanceOf(ApplyFailure.class);
+    }
+
+    @Test
+    void anApprovedLossIsABound() throws ApplyFailure {
+        ClusterFixture world = bucketWithDamagedFollower();
+        Plan plan = planRepair(world);
+        checkScaleDown(plan, world);
+
+        // The majority is still kept, but now lacks 20 messages of the follower, where the plan says 10.
+        world.damaged("foo", "emea_1", 60).damaged("foo", "us_2", 60);
+
+        assertThatThrownBy(() -> checkScaleDown(plan, world)).isInstanceOf(ApplyFailure.class);
+    }
+
+    private static ClusterFixture bucketWithDamagedFollower() {
+        ClusterFixture world = ClusterFixture.healthy();
+        world.stream("foo").messages.replaceAll((server, messages) -> 100L);
+        return world.damaged("foo", "emea_1", 10).damaged("foo", "us_2", 10).damaged("foo", "us_1", 40);
+    }
+
+    private static Plan planRepair(ClusterFixture world) {
+        var input = new PlanInput(ClusterFixture.TOPOLOGY, new Plan.Source("", ""), world.snapshot(), "", null);
+        return ((PlanResult.Planned) Planner.plan(input, new Scenario.Refill())).plan();
+    }
+
+    private static void checkScaleDown(Plan plan, ClusterFixture world) throws ApplyFailure {
+        Step scaleDown = plan.steps().stream()
+                .filter(step -> step.action().is(Trait.CHANGES_REPLICAS))
+                .findFirst()
+                .orElseThrow();
+        new ReplicaGuard(plan).check(scaleDown, world.snapshot());
     }
 
     @Test

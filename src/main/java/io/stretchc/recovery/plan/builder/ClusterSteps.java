@@ -124,11 +124,14 @@ public final class ClusterSteps {
 
     /** Adds a safety copy of the stores that hold the last replicas of streams. */
     public void addStoreCopies(List<ServerName> servers) {
-        sequence.draft("copy-stores", new CopyStores(servers))
+        copyStores(servers).addWithReason("These stores have the last replicas of streams that lost their quorum.");
+    }
+
+    public StepDraft copyStores(List<ServerName> servers) {
+        return sequence.draft("copy-stores", new CopyStores(servers))
                 .requires(new JetStreamEnabled(servers))
                 .safe("delete the store backups")
-                .manually("copy the store directory of each of these servers, without stopping the server")
-                .addWithReason("These stores have the last replicas of streams that lost their quorum.");
+                .manually("copy the store directory of each of these servers, without stopping the server");
     }
 
     public StepDraft awaitMetaLeader() {

@@ -68,15 +68,10 @@ public final class DamagedStreams {
                 .filter(damage -> !isRepairedByStoppingStandIns(damage))
                 .map(damage -> damage.completeServers().isEmpty()
                         ? refuseWithoutCompleteReplica(damage)
-                        : Refusal.of(
-                                Reason.REPLICA_DAMAGED,
-                                """
-                        This plan could lose or hide messages of stream `%s`, because %s [lacks|lack] some: %s.
+                        : Refusal.of(Reason.REPLICA_DAMAGED, """
+                        This plan could lose messages of stream `%s`, or bring deleted ones back. %s
 
-                        Repair the stream first: `stretchc plan TOPOLOGY`.""",
-                                stream.id(),
-                                damage.damaged(),
-                                stream.state().describeReplicas()));
+                        Repair the stream first: `stretchc plan TOPOLOGY`.""", stream.id(), damage.describe()));
     }
 
     /**
@@ -91,7 +86,7 @@ public final class DamagedStreams {
                                 && actions.stream().anyMatch(action -> server.equals(action.stoppedServer())));
     }
 
-    /** Clients cannot read what the leader lacks. */
+    /** Clients read what the leader has. */
     private boolean mayGetDamagedLeader(StreamAssessment stream, ReplicaDamage damage) {
         return !damage.completeServers().isEmpty()
                 && actions.stream()
@@ -101,16 +96,39 @@ public final class DamagedStreams {
     }
 
     public static Refusal refuseWithoutCompleteReplica(ReplicaDamage damage) {
+        if (!damage.unknownServers().isEmpty()) {
+            return Refusal.of(
+                    Reason.REPLICA_DAMAGED,
+                    """
+                    Stream `%s` cannot be repaired yet: %s [has|have] not caught up, and may show which replica is right. %s
+                    Wait until `stretchc status` shows the stream and its consumers as current, and run this command again.""",
+                    StreamId.of(damage.stream()),
+                    damage.unknownServers(),
+                    damage.describe());
+        }
         return Refusal.of(
                 Reason.REPLICA_DAMAGED,
                 """
                 Stream `%s` cannot be repaired without a loss: no replica is known to have all messages, so none is
                 discarded. %s.
-
                 Stop its publishers, and turn a copy of each of these stores into a backup with `stretchc salvage`. Then
                 delete the stream, and restore the best backup with `stretchc restore-stream`.""",
                 StreamId.of(damage.stream()),
                 damage.stream().describeReplicas());
+    }
+
+    /** A repair discards nothing unsaved, and no request reads the memory of a follower. */
+    public static Refusal refuseUnsavableSurplus(ReplicaDamage damage) {
+        return Refusal.of(
+                Reason.REPLICA_DAMAGED,
+                """
+                Stream `%s` is not repaired, because a plan cannot save messages that are only in memory. %s %s
+                To read them, make such a server the leader with `nats stream cluster step-down`. To discard them,
+                restart %s by hand, one server at a time, which also empties the other memory streams there.""",
+                StreamId.of(damage.stream()),
+                damage.describe(),
+                damage.explainChoice(),
+                damage.staleServers());
     }
 
     List<LossEntry> findLosses() {
@@ -135,8 +153,29 @@ public final class DamagedStreams {
 
     private LossEntry describeLoss(StreamAssessment stream, ReplicaDamage damage) {
         List<ServerName> sources = findPossibleSources(stream, damage);
-        long atRisk = effectOn(stream) == ReplicaEffect.DISCARDS ? damage.countAtRiskIfOnlyOneRemainsOf(sources) : 0;
-        return LossReport.forDamagedReplica(stream, damage.damaged(), sources, atRisk);
+        boolean discards = effectOn(stream) == ReplicaEffect.DISCARDS;
+        var choice = new LossEntry.ReplicaChoice(
+                sources, damage.damaged(), discards ? damage.countPossiblyRestoredBy(sources) : 0);
+        long atRisk = discards ? damage.countAtRiskIfOnlyOneRemainsOf(sources) : 0;
+        return LossReport.forDamagedReplica(stream, damage, choice, atRisk, describePrecaution(damage, sources));
+    }
+
+    private String describePrecaution(ReplicaDamage damage, List<ServerName> sources) {
+        if (!damage.completeServers().containsAll(sources)) {
+            return "If the stream is copied from a damaged replica, the messages that only the others have are lost. To"
+                    + " keep them, first make a complete replica the leader, or back up its store.";
+        }
+        String risk = damage.staleServers().isEmpty()
+                ? "The replica that is kept has gaps too, and servers do not report where, so a discarded one may have"
+                        + " messages that it lacks."
+                : "The messages that only the discarded replicas have leave the stream.";
+        String alternative = damage.basis() == ReplicaDamage.Basis.LEADER
+                ? " To keep another replica instead, make it the leader, and plan again."
+                : "";
+        if (!(scenario instanceof Scenario.Refill) || damage.stream().config().isMemoryStorage()) {
+            return risk + alternative;
+        }
+        return risk + " Their stores are saved first, and `stretchc salvage` reads such a store." + alternative;
     }
 
     /** Returns the servers of which one decides what the stream has afterwards. */
@@ -148,7 +187,7 @@ public final class DamagedStreams {
                 .anyMatch(action ->
                         action.stream() == null && ReplicaEffect.of(action, stream.state()) != ReplicaEffect.NONE);
         return damage.lacksCompleteLeader() || mayLoseLeader
-                ? damage.damaged()
+                ? stream.holders()
                 : List.of(Objects.requireNonNull(stream.leader()));
     }
 }

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
@@ -8,9 +9,10 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LossEntry.ReplicaChoice;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.StreamId;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -177,26 +179,39 @@ public final class LossReport {
     /**
      * Describes a stream with damaged replicas whose replicas the plan changes.
      *
-     * @param sources the servers from one of which the stream is copied
-     * @param atRisk how many messages of other replicas that one can lack
+     * @param atRisk how many messages of other replicas the one that is kept can lack
+     * @param precaution what becomes of those messages, in sentences
      */
     static LossEntry forDamagedReplica(
-            StreamAssessment stream, List<ServerName> damaged, List<ServerName> sources, long atRisk) {
-        String damage = Messages.format(
-                "%s [lacks|lack] messages: %s.", damaged, stream.state().describeReplicas());
-        if (atRisk == 0) {
-            return entry(stream, LossEntry.Impact.REPLICA_DAMAGED, stream.holders(), damage + " No message is lost.");
+            StreamAssessment stream, ReplicaDamage damage, ReplicaChoice choice, long atRisk, String precaution) {
+        boolean isHarmless = atRisk == 0 && choice.restored() == 0;
+        var sentences = new ArrayList<>(List.of(damage.describe()));
+        if (isHarmless) {
+            sentences.add("No message is lost.");
+        } else if (damage.completeServers().containsAll(choice.kept())) {
+            sentences.add(damage.explainChoice());
         }
-        String risk = Collections.disjoint(damaged, sources)
-                ? "The replica that is kept has gaps too, and servers do not report where. Messages that only a"
-                        + " discarded replica has are lost."
-                : "If the stream is copied from there, those messages are lost. To keep them, first make a complete"
-                        + " replica the leader, or back up its store.";
-        return deletionEntry(
-                stream,
-                LossEntry.Impact.REPLICA_DISCARDED,
-                damage + " " + risk,
-                new LossEntry.Deletion(atRisk, /* upperBound= */ true));
+        if (choice.restored() > 0) {
+            sentences.add(Messages.format(
+                    "The stream then has up to %s [message|messages] that another replica lacks, even if clients deleted them.",
+                    choice.restored()));
+        }
+        if (atRisk > 0) {
+            sentences.add(precaution);
+        }
+        return new LossEntry(
+                stream.account(),
+                stream.name(),
+                isHarmless ? LossEntry.Impact.REPLICA_DAMAGED : LossEntry.Impact.REPLICA_DISCARDED,
+                stream.holders(),
+                isHarmless ? stream.messages() : storedMessages(stream),
+                stream.lastSequence(),
+                String.join(" ", sentences),
+                null,
+                atRisk == 0 ? null : new LossEntry.Deletion(atRisk, /* upperBound= */ true),
+                List.of(),
+                null,
+                choice);
     }
 
     /** Describes a stream without a leader whose peers lack messages that a former peer still has. */

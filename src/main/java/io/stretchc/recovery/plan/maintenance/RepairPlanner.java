@@ -30,6 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A replica that has stopped after a write error, or is inactive, needs a restart of its server. These come first, in a plan of
  *       their own, because such a replica cannot be compared yet.
+ *   <li>The stores of replicas that may have messages which no complete one has are saved first.
  *   <li>A damaged follower moves to a spare server, which keeps the fault tolerance and needs no credentials.
  *   <li>Otherwise the stream is scaled down to a complete replica, and up again.
  *   <li>A Raft group that counts a former peer gets a new assignment, as {@link EnlargedGroups} says.
@@ -56,6 +59,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
     private final Map<StreamAssessment, ReplicaDamage> scaledStreams = new LinkedHashMap<>();
     private final Map<StreamAssessment, ReplicaDamage> remaining = new LinkedHashMap<>();
 
+    private final SortedSet<ServerName> storesToSave = new TreeSet<>();
     private final List<StreamAssessment> enlargedStreams = new ArrayList<>();
 
     public RepairPlanner(PlanningContext context, Scenario.Refill scenario) {
@@ -79,25 +83,41 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
             enlargedStreams.addAll(EnlargedGroups.findRepairable(context));
         }
         if (!hasOwnRepair() && findRefillable().isEmpty()) {
-            remaining
-                    .values()
-                    .forEach(damage -> findings.addRefusal(DamagedStreams.refuseWithoutCompleteReplica(damage)));
+            remaining.values().stream().map(RepairPlanner::refuse).forEach(findings::addRefusal);
         }
+    }
+
+    private static Refusal refuse(ReplicaDamage damage) {
+        return hasUnsavableSurplus(damage)
+                ? DamagedStreams.refuseUnsavableSurplus(damage)
+                : DamagedStreams.refuseWithoutCompleteReplica(damage);
+    }
+
+    private static boolean hasUnsavableSurplus(ReplicaDamage damage) {
+        return damage.stream().config().isMemoryStorage()
+                && !damage.staleServers().isEmpty()
+                && !damage.serversToSave().isEmpty();
+    }
+
+    private static boolean isRepairable(ReplicaDamage damage) {
+        return !damage.completeServers().isEmpty() && !hasUnsavableSurplus(damage);
     }
 
     private boolean hasOwnRepair() {
         return !serversToRestart.isEmpty() || !movedReplicas.isEmpty() || !scaledStreams.isEmpty();
     }
 
+    /** A replica that is not emptied can win the election, so none may be unknown. */
     private List<RefillPlanner.Target> findRefillable() {
         return remaining.entrySet().stream()
-                .filter(entry -> !entry.getValue().completeServers().isEmpty())
+                .filter(entry -> isRepairable(entry.getValue())
+                        && entry.getValue().unknownServers().isEmpty())
                 .map(entry -> RefillPlanner.Target.ofDamage(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
     private void choose(StreamAssessment stream, ReplicaDamage damage) {
-        if (!serversToRestart.isEmpty() || damage.completeServers().isEmpty()) {
+        if (!serversToRestart.isEmpty() || !isRepairable(damage)) {
             remaining.put(stream, damage);
             return;
         }
@@ -112,6 +132,10 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
             movedReplicas.put(stream, move.get());
         } else {
             remaining.put(stream, damage);
+            return;
+        }
+        if (stream.state().config().isFileStorage()) {
+            storesToSave.addAll(damage.serversToSave());
         }
     }
 
@@ -141,6 +165,11 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         }
         steps.cluster().addPreflightCheck(List.copyOf(context.reachableServers().keySet()));
         restartServers();
+        if (!storesToSave.isEmpty()) {
+            steps.cluster()
+                    .copyStores(List.copyOf(storesToSave))
+                    .addWithReason("The replicas that are discarded may have messages that no other has.");
+        }
         movedReplicas.forEach(this::moveReplica);
         scaledStreams.forEach(this::scaleDownAndUp);
         dropFormerPeersByMoves(enlargedStreams);
@@ -219,8 +248,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
     }
 
     private void moveReplica(StreamAssessment stream, MoveReplica move) {
-        moves.moveReplica(
-                stream, move, "The replica lacks messages. Another server copies the stream from the leader.");
+        moves.moveReplica(stream, move, "The replica is damaged. Another server copies the stream from the leader.");
         steps.projected().recordSitesKept(stream);
     }
 
@@ -244,7 +272,9 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         moves.copyAgainFrom(
                 stream,
                 damage.completeServers(),
-                Messages.format("%s [lacks|lack] messages. Only a complete replica is kept.", damage.damaged()));
+                Messages.format(
+                        "%s [has a damaged replica|have damaged replicas]. Only a complete one is kept.",
+                        damage.damaged()));
         consumers.forEach(consumer -> scaleConsumer(
                 stream,
                 consumer,
