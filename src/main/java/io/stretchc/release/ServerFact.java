@@ -116,6 +116,10 @@ public enum ServerFact {
     DESIRED_GROUPS_RESPECTED,
     /** A consumer that is created during the move of its stream can keep that move from ending. */
     NEW_CONSUMERS_BLOCK_MOVES,
+    /** A deleted consumer can come back if its stream is moved or scaled at the same time. */
+    DELETED_CONSUMERS_RETURN,
+    /** A stream or consumer that is scaled down to one replica gets a Raft group whose name says so. */
+    SINGLE_REPLICA_RENAMES_GROUP,
     /** A server that crashes before its next snapshot of the meta group keeps the replicas that have moved to it. */
     REPLAY_KEEPS_NEW_REPLICAS,
     /** A rejected request to move a replica adds its tags to the placement of the stream. */

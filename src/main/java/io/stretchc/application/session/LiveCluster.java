@@ -2,6 +2,7 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.observe.ClientProbe;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ConsumerReturnProbe;
 import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.FlowProbe;
 import io.stretchc.cluster.observe.Observer;
@@ -97,9 +98,10 @@ public final class LiveCluster implements AutoCloseable {
                 .probe(snapshot);
     }
 
-    /** Watches the mirrors, sources and work queues of a snapshot; see {@link FlowProbe}. */
+    /** Examines the unused consumers of a snapshot, and watches its mirrors, sources and work queues; see {@link FlowProbe}. */
     public ClusterSnapshot withMessageFlow(ClusterSnapshot snapshot) throws QueryFault {
-        return new FlowProbe(system, accounts, Timeouts.DEFAULT).probe(snapshot);
+        ClusterSnapshot probed = new ConsumerReturnProbe(system, Timeouts.DEFAULT).probe(snapshot);
+        return new FlowProbe(system, accounts, Timeouts.DEFAULT).probe(probed);
     }
 
     /** Reads the ends of the streams of a snapshot again. */

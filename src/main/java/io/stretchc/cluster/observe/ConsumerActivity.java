@@ -2,13 +2,14 @@ package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.stretchc.cluster.snapshot.ConsumerState.Unused;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides from the timestamps in its leader's report whether a consumer makes progress. 2.9 lacks the time of the report. */
+/** Decides from its leader's report whether a consumer is used, and makes progress. 2.9 lacks the time of the report. */
 final class ConsumerActivity {
 
     /** At {@code max_ack_pending}, nothing is delivered until the next acknowledgement. */
@@ -18,6 +19,19 @@ final class ConsumerActivity {
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
 
     private ConsumerActivity() {}
+
+    /** Returns empty unless the consumer is durable, has never delivered a message, and no client waits for one. */
+    static Optional<Unused> findUnused(JsonNode consumer) {
+        boolean isUsed = consumer.path("delivered").path("consumer_seq").asLong() > 0
+                || consumer.path("num_waiting").asLong() > 0
+                || consumer.path("push_bound").asBoolean();
+        if (isUsed || !consumer.path("config").path("durable_name").isTextual()) {
+            return Optional.empty();
+        }
+        return StreamReading.parseTime(consumer.path("cluster").path("leader_since"))
+                .or(() -> StreamReading.parseTime(consumer.path("created")))
+                .map(since -> new Unused(since, /* returned= */ false));
+    }
 
     static boolean isStalled(JsonNode consumer) {
         boolean hasWork = consumer.path("num_pending").asLong() > 0

@@ -114,7 +114,9 @@ final class StreamDetailParser {
         String name = consumer.path("name").asText();
         boolean durable = config.path("durable_name").isTextual();
         List<Member> members = parseMembers(group, server, replicas == 0 ? streamReplicas : replicas);
-        ConsumerState.Live live = isLeader(group, server) ? position : null;
+        ConsumerState.Live live = isLeader(group, server)
+                ? position.withUnused(ConsumerActivity.findUnused(consumer).orElse(null))
+                : null;
         Instant created = StreamReading.parseTime(consumer.path("created")).orElse(null);
         var state = new ConsumerState(
                 name, durable, replicas, CanonicalJson.of(config), members, live, created, raftGroups.get(name));

@@ -7,6 +7,7 @@ import io.stretchc.platform.json.Stored;
 import io.stretchc.release.Quorum;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,11 @@ public record ConsumerState(
         return members.isEmpty() && live == null;
     }
 
+    /** Returns what is known if no client uses the consumer; empty if one does, or if it has no leader. */
+    public Optional<Unused> findUnused() {
+        return Optional.ofNullable(live).map(Live::unused);
+    }
+
     /** Returns whether the consumer is or may be durable. Ephemeral consumers come and go with their clients. */
     public boolean mayBeDurable() {
         return durable || isListedOnly();
@@ -119,6 +125,7 @@ public record ConsumerState(
      * @param pending the number of matching messages that were not delivered yet
      * @param ackPending the number of messages that were delivered but not acknowledged
      * @param stalled whether it has messages waiting, and makes no progress
+     * @param unused null unless it is durable, has never delivered a message, and no client waits for one
      */
     public record Live(
             @JsonProperty("leader") ServerName leader,
@@ -130,7 +137,32 @@ public record ConsumerState(
             @JsonProperty("ack_pending") long ackPending,
 
             @JsonProperty("stalled") @Stored(optional = true)
-            boolean stalled) {
+            boolean stalled,
+
+            @JsonProperty("unused") @Stored(optional = true) @Nullable
+            Unused unused) {
+
+        /** Creates the position of a consumer that is not known to be unused. */
+        public Live(
+                ServerName leader,
+                long delivered,
+                long deliveredConsumerSequence,
+                long ackFloor,
+                long ackFloorConsumer,
+                long pending,
+                long ackPending,
+                boolean stalled) {
+            this(
+                    leader,
+                    delivered,
+                    deliveredConsumerSequence,
+                    ackFloor,
+                    ackFloorConsumer,
+                    pending,
+                    ackPending,
+                    stalled,
+                    null);
+        }
 
         /** Creates the position of a consumer that is not stalled. */
         public Live(
@@ -151,5 +183,31 @@ public record ConsumerState(
                     ackPending,
                     /* stalled= */ false);
         }
+
+        public Live withUnused(@Nullable Unused evidence) {
+            return new Live(
+                    leader,
+                    delivered,
+                    deliveredConsumerSequence,
+                    ackFloor,
+                    ackFloorConsumer,
+                    pending,
+                    ackPending,
+                    stalled,
+                    evidence);
+        }
     }
+
+    /**
+     * What is known of a consumer that no client uses.
+     *
+     * @param since when its leader was elected; when it was created if the server does not report that
+     * @param returned whether its Raft group began at that time, long after its creation, as that of a deleted consumer
+     *     that has come back
+     */
+    public record Unused(
+            @JsonProperty("since") Instant since,
+
+            @JsonProperty("returned") @Stored(optional = true)
+            boolean returned) {}
 }

@@ -86,6 +86,7 @@ public final class HealthChecks {
             InterestCleanup::noteFinishedStream,
             ConsumerChecks::checkConsumers,
             ConsumerProgressChecks::checkProgress,
+            ConsumerReturnChecks::checkReturned,
             PlacementChecks::checkConfiguration,
             PlacementChecks::checkPlacement,
             PlacementChecks::checkUniqueTags,

@@ -43,6 +43,7 @@ public enum Invariant {
     IV408(Category.ENVIRONMENT, "The hosts or pods are ready for a failover"),
     IV409(Category.ENVIRONMENT, "Accounts that have streams are usable"),
     IV410(Category.ENVIRONMENT, "Work queues have no stranded messages"),
+    IV411(Category.ENVIRONMENT, "No consumer shows that it came back after its deletion"),
     IV501(Category.MIRRORING, "The declared site is the primary, and has a standby"),
     IV502(Category.MIRRORING, "Streams accept writes in the primary site only"),
     IV503(Category.MIRRORING, "The standby site mirrors the streams of the primary"),
@@ -106,7 +107,7 @@ public enum Invariant {
         return switch (this) {
             // Servers disagree on the meta leader for a moment after each election. A missing leader degrades anyway.
             case IV101 -> false;
-            case IV107, IV108, IV109, IV208, IV213, IV404, IV406, IV407, IV408 -> false;
+            case IV107, IV108, IV109, IV208, IV213, IV404, IV406, IV407, IV408, IV411 -> false;
             default -> true;
         };
     }

@@ -92,6 +92,8 @@ public enum ProblemKind {
     CONSUMER_OVERTAKEN(Scope.STREAM, Severity.WARNING, "messages removed undelivered"),
     @JsonProperty("consumer_stalled")
     CONSUMER_STALLED(Scope.STREAM, Severity.WARNING, "consumer makes no progress"),
+    @JsonProperty("consumer_returned")
+    CONSUMER_RETURNED(Scope.STREAM, Severity.WARNING, "consumer came back"),
     @JsonProperty("consumer_limit")
     CONSUMER_LIMIT_REACHED(Scope.STREAM, Severity.WARNING, "no further consumer allowed"),
     @JsonProperty("message_size_limit")

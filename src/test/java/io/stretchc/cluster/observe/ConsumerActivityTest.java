@@ -25,4 +25,15 @@ final class ConsumerActivityTest {
 
         assertThat(ConsumerActivity.isStalled(JsonText.parseOrMissing(report))).isEqualTo(isStalled);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, false, true", "1, 0, false, false", "0, 1, false, false", "0, 0, true, false"})
+    void aDeliveryOrAWaitingClientIsAUse(int deliveries, int pulls, boolean isBound, boolean isUnused) {
+        String report = """
+                {"created":"2026-01-01T12:00:00Z","config":{"durable_name":"c"},
+                 "delivered":{"consumer_seq":%d},"num_waiting":%d,"push_bound":%s}""".formatted(deliveries, pulls, isBound);
+
+        assertThat(ConsumerActivity.findUnused(JsonText.parseOrMissing(report)).isPresent())
+                .isEqualTo(isUnused);
+    }
 }

@@ -92,6 +92,7 @@ final class StatusAgreesWithVerifyTest {
                     w.stream("foo").flow = new MessageFlow(List.of(), 2L);
                 });
             case IV108, IV213, IV404, IV408 -> throw new AssertionError("needs files, another topology, or hosts");
+            case IV411 -> throw new AssertionError("needs Raft groups, which ConsumerReturnProbeTest has");
             case IV501, IV502, IV503, IV504, IV505 -> throw new AssertionError("needs two clusters");
         };
     }
@@ -111,7 +112,7 @@ final class StatusAgreesWithVerifyTest {
     @ParameterizedTest
     @EnumSource(
             mode = Mode.EXCLUDE,
-            names = {"IV108", "IV213", "IV404", "IV408", "IV501", "IV502", "IV503", "IV504", "IV505"})
+            names = {"IV108", "IV213", "IV404", "IV408", "IV411", "IV501", "IV502", "IV503", "IV504", "IV505"})
     void statusReportsEveryViolationWithANextStep(Invariant invariant) {
         ClusterSnapshot baseline =
                 invariant.needsBaseline() ? ClusterFixture.healthy().snapshot() : null;
@@ -146,7 +147,8 @@ final class StatusAgreesWithVerifyTest {
         assertThat(Stream.of(Invariant.values()).filter(invariant -> !invariant.isRequiredForHealth()))
                 .map(Invariant::name)
                 .containsExactly(
-                        "IV101", "IV107", "IV108", "IV109", "IV208", "IV213", "IV404", "IV406", "IV407", "IV408");
+                        "IV101", "IV107", "IV108", "IV109", "IV208", "IV213", "IV404", "IV406", "IV407", "IV408",
+                        "IV411");
     }
 
     @Test
