@@ -110,6 +110,7 @@ class ArchitectureTest {
             "recovery.manual",
             "recovery.plan",
             "recovery.journal",
+            "recovery.repair",
             "recovery.mirroring",
             "recovery.simulate",
             "change.diff",

@@ -58,6 +58,7 @@ final class StoredFieldIntrospector extends JacksonAnnotationIntrospector {
             return null;
         }
         return Arrays.stream(annotated.getRawType().getPermittedSubclasses())
+                .filter(type -> !type.isInterface() || type.isSealed()) // An open set of kinds cannot be stored.
                 .map(NamedType::new)
                 .toList();
     }

@@ -4,7 +4,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.steps.Repair;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.render.plan.OwnerTasks;
@@ -155,7 +155,7 @@ public record TextPlan(Screen screen, TextLines text) {
 
     /** A step that is similar to an earlier one refers to it for its reason, conditions and undo. */
     private void addStepsInFull(PlanView view) {
-        Repair.describePossibleRepairs(view.plan().steps()).ifPresent(this::addParagraph);
+        Defects.announce(view.plan()).ifPresent(this::addParagraph);
         addParagraph(PlanDescriptions.CONTEXTS_NOTE);
         text.add("\n");
         var firstNumberByKey = new LinkedHashMap<Object, Integer>();

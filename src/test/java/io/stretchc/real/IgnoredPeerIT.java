@@ -34,7 +34,7 @@ final class IgnoredPeerIT {
             CommandRun resumed = cluster.applyLastPlan();
 
             assertSucceeds(resumed);
-            assertThat(resumed.err()).contains("resending its configuration");
+            assertThat(resumed.err()).contains("resend the configuration");
             assertThat(cluster.peersOf("PAIR")).hasSize(2);
             assertThat(cluster.publish("pair", 1)).isTrue();
         }

@@ -54,7 +54,7 @@ final class QueueConsumerPeersIT {
             CommandRun applied = applying.get();
 
             assertThat(applied.code()).as("%s", applied).isZero();
-            assertThat(applied.err()).contains("scaling the stream and back");
+            assertThat(applied.err()).contains("a consumer has other peers than the stream");
             assertThat(cluster.peersOf("JOBS", "worker")).hasSize(replicas).isEqualTo(cluster.peersOf("JOBS"));
             for (int sequence = ACKNOWLEDGED + 1; sequence <= PUBLISHED; sequence++) {
                 assertThat(cluster.awaitNext("JOBS", "worker").metaData().streamSequence())

@@ -42,7 +42,7 @@ final class StaleConsumerLogIT {
             CommandRun applied = cluster.applyLastPlan();
 
             assertThat(applied.code()).as("%s", applied).isZero();
-            assertThat(applied.err()).contains("scaling it to one replica and up again");
+            assertThat(applied.err()).contains("a consumer has a replica that stays behind");
             assertThat(groupOf(cluster).path("replicas")).hasSize(2);
             assertThat(findFollowersBehind(cluster)).isEmpty();
             assertThat(cluster.publish("orders", 10)).isTrue();

@@ -24,8 +24,8 @@ import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
+import io.stretchc.recovery.repair.defects.UnjoinedServer;
 import io.stretchc.recovery.steps.MetaCondition;
-import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.release.Quorum;
 import java.time.Duration;
@@ -166,7 +166,7 @@ public final class Readiness {
                             observation.staleMetaPeer,
                             "it has not caught up with the meta group. This can happen on a busy machine.");
                 }
-            } else if (snapshot != null && hasStalledFor(Repair.RESTART_SERVER.delay())) {
+            } else if (snapshot != null && hasStalledFor(UnjoinedServer.DELAY)) {
                 restartPossiblyBlockedVoter(cluster, snapshot, restarted);
             }
             if (console.clock().now().isAfter(deadline)) {

@@ -50,6 +50,7 @@ import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.RebootHost;
+import io.stretchc.recovery.steps.RepairAction;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -74,6 +75,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,10 +97,10 @@ record ActionCalls(
         Set<StreamId> streamsBlockedByMove,
         ClusterSnapshot snapshot,
         Cluster.Sending sending,
-        CopyReporter copyReporter)
+        CopyReporter copyReporter,
+        Function<RepairAction, Optional<Call>> repairCalls)
         implements Action.Visitor<Optional<Call>> {
     private static final String SERVER_REMOVE_SUBJECT = "$JS.API.SERVER.REMOVE";
-    private static final Duration CANCEL_MOVE_TIMEOUT = Duration.ofSeconds(15);
     /** Deleting a stream without any replica gets no response (2.10.27, 2.12.15, 2.15.1). */
     private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -443,16 +445,6 @@ record ActionCalls(
         }
     }
 
-    /** Creates the call that cancels the move of a stream. Only a repair makes it. */
-    Call cancelMove(StreamId stream) {
-        String subject = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + stream.account() + "." + stream.name();
-        return new Call(
-                subject,
-                Duration.ZERO,
-                () -> api().request(SYSTEM_ACCOUNT, subject, "", CANCEL_MOVE_TIMEOUT)
-                        .toReply());
-    }
-
     @Override
     public Optional<Call> scaleStream(ScaleStream action) {
         int replicas = action.replicas();
@@ -591,5 +583,10 @@ record ActionCalls(
     @Override
     public Optional<Call> resumeSourcing(ResumeSourcing action) {
         return Optional.of(leaderCalls().resumeSourcing(action));
+    }
+
+    @Override
+    public Optional<Call> repair(RepairAction action) {
+        return repairCalls.apply(action);
     }
 }

@@ -200,6 +200,10 @@ public final class ApplyFailure extends StretchcException {
         QUERY_FAILED,
         /** The request or driver command of a step failed. */
         CALL_FAILED,
+        /** The cluster needs a repair, and the run may make none. */
+        REPAIR_NOT_ALLOWED,
+        /** The guard keeps a half-done repair from being finished. */
+        REPAIR_WITHHELD,
         /** The result of a step was not observed in time. */
         STEP_TIMED_OUT,
         /** A stream was restored without some of its consumers. */

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.repair.Probes;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
@@ -54,6 +55,14 @@ final class ApplySession {
     final CopyVerification copies;
     final TagPropagation tagPropagation;
     final FormerPeers formerPeers = new FormerPeers();
+    final CallGuard callGuard = new CallGuard(this);
+    final Probes probes = new ClusterProbes(this);
+
+    /** The chains of the current group that have started and are not done. Only the engine changes it. */
+    final List<StepChain> runningChains = new ArrayList<>();
+
+    /** The streams for whose last removed peer there was no replacement. The threads of calls update it. */
+    final Set<StreamId> streamsWithoutReplacement = ConcurrentHashMap.newKeySet();
     /** The streams whose last update was rejected because they are being moved. The threads of calls update it. */
     final Set<StreamId> streamsBlockedByMove = ConcurrentHashMap.newKeySet();
     /** For each stream, the servers to which the plan moves its leader in the end. */
@@ -192,7 +201,8 @@ final class ApplySession {
                 streamsBlockedByMove,
                 snapshot,
                 sending,
-                new CopyReporter(setup.clock(), setup.listener()));
+                new CopyReporter(setup.clock(), setup.listener()),
+                action -> action.dispatch(new RepairCalls(this, snapshot)));
     }
 
     /** Returns the servers that the plan gives up. A name under which a stand-in runs, or is to run, is not among them. */

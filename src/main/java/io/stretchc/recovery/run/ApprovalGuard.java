@@ -87,23 +87,6 @@ final class ApprovalGuard {
                 && checkMessageEffects(step, watchdog, snapshot);
     }
 
-    /** Returns whether a repair may restart a server. No approval covers the messages that a new process has received. */
-    boolean permitsRepair(Step stalled, Action restart, ClusterSnapshot snapshot) {
-        List<StreamId> emptied = MemoryLosses.of(restart, snapshot).streams().stream()
-                .filter(loss -> loss.messages() > 0)
-                .map(LossEntry::id)
-                .toList();
-        if (!emptied.isEmpty() && hasRiskLasted(stalled)) {
-            String warning = Messages.format(
-                    "Warning: `%s` has not joined the meta group, and is not restarted because that would empty %s.",
-                    restart.restartedServer(), emptied);
-            if (warnings.add(warning)) {
-                session.say("  " + warning);
-            }
-        }
-        return emptied.isEmpty();
-    }
-
     /** A restart or a move can hide that the target of a later step was replaced, so that is checked before them. */
     private List<Step> findTargetsToCheck(Action action) {
         return action.restartedServers().isEmpty()

@@ -40,7 +40,7 @@ final class CallTracker {
     private final ApplySession session;
     private final Step step;
     /** The repair whose calls these are; null if they are the step's own. */
-    private final @Nullable RepairRule repair;
+    private final @Nullable RepairOrigin repair;
 
     private @Nullable Call lastCall;
     private @Nullable CompletableFuture<Call.Reply> pendingReply;
@@ -51,7 +51,10 @@ final class CallTracker {
     private Duration backoff = INITIAL_BACKOFF;
     private String lastReply = "";
 
-    private CallTracker(ApplySession session, Step step, @Nullable RepairRule repair) {
+    /** What the tracker needs to know about a repair. */
+    record RepairOrigin(RepairKind kind, boolean isBestEffort, boolean usesDriver) {}
+
+    private CallTracker(ApplySession session, Step step, @Nullable RepairOrigin repair) {
         this.repair = repair;
         this.session = session;
         this.step = step;
@@ -63,7 +66,7 @@ final class CallTracker {
         return new CallTracker(session, step, null);
     }
 
-    static CallTracker forRepair(ApplySession session, Step step, RepairRule repair) {
+    static CallTracker forRepair(ApplySession session, Step step, RepairOrigin repair) {
         return new CallTracker(session, step, repair);
     }
     /** Returns whether a call was made in this run. */
@@ -142,7 +145,7 @@ final class CallTracker {
         LOG.debug(
                 "Step {}: {} returned, success={}, retryable={}",
                 step.id(),
-                repair == null ? "call" : repair.policy().kind(),
+                repair == null ? "call" : repair.kind(),
                 reply.mayHaveSucceeded(),
                 reply.isRetryable());
         if (!reply.text().equals(lastReply)) {
@@ -199,14 +202,14 @@ final class CallTracker {
         Instant now = session.clock().now();
         return repair == null
                 ? new Entry.Call(now, step.id(), detail)
-                : new Entry.RepairCall(now, step.id(), repair.policy().kind(), detail);
+                : new Entry.RepairCall(now, step.id(), repair.kind(), detail);
     }
 
     private Entry replyEntry(String text) {
         Instant now = session.clock().now();
         return repair == null
                 ? new Entry.Reply(now, step.id(), text)
-                : new Entry.RepairReply(now, step.id(), repair.policy().kind(), text);
+                : new Entry.RepairReply(now, step.id(), repair.kind(), text);
     }
 
     private boolean createsStream() {
@@ -214,7 +217,7 @@ final class CallTracker {
     }
 
     private boolean usesDriver() {
-        return repair == null ? step.action().is(NEEDS_DRIVER) : repair.policy().kind() == RepairKind.RESTART_SERVER;
+        return repair == null ? step.action().is(NEEDS_DRIVER) : repair.usesDriver();
     }
 
     private void scheduleNextAttempt(Duration delay) {

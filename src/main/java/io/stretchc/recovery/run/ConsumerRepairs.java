@@ -6,9 +6,7 @@ import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
@@ -16,6 +14,7 @@ import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.repair.defects.StuckConsumerGroup;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamId;
@@ -24,8 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -99,9 +96,9 @@ final class ConsumerRepairs {
                         "success"));
     }
 
-    /** Returns a call that first saves the consumers that it scales, so that {@link #finishRescale} restores them. */
-    Call afterSaving(StreamId stream, List<ConsumerState> consumers, Call scaling) {
-        return new Call(scaling.detail(), scaling.retryInterval(), () -> {
+    /** Saves consumers, so that {@link #restore} can give them their configurations again. */
+    Call save(StreamId stream, List<ConsumerState> consumers) {
+        return new Call("save the configuration of " + formatNames(consumers), Duration.ZERO, () -> {
             try {
                 for (ConsumerState consumer : consumers) {
                     save(stream, consumer, Change.SCALE);
@@ -109,11 +106,11 @@ final class ConsumerRepairs {
             } catch (RecorderFault e) {
                 return Reply.permanentFailure(String.valueOf(e.getMessage()));
             }
-            return scaling.make();
+            return Reply.success("success");
         });
     }
 
-    /** Sets the replicas of consumers, until {@link #finishRescale} restores their own number. */
+    /** Sets the replicas of consumers, until {@link #restore} restores their own number. */
     Call scaleTemporarily(StreamId stream, List<ConsumerState> consumers, int replicas) {
         return new Call(
                 "scale " + formatNames(consumers) + " to " + Messages.formatCount(replicas, "replica") + " for a while",
@@ -133,18 +130,6 @@ final class ConsumerRepairs {
                     }
                     return Reply.success("success");
                 });
-    }
-
-    /**
-     * Deletes consumers and creates the durable ones again. They lose their positions. An ephemeral consumer is only
-     * deleted, as the removal of its server would do.
-     */
-    Call recreate(StreamId stream, List<ConsumerState> consumers) {
-        List<ConsumerState> ephemeral =
-                consumers.stream().filter(consumer -> !consumer.durable()).toList();
-        return ephemeral.isEmpty()
-                ? recreateDurable(stream, consumers, "the only consumer replica was on a permanently lost server")
-                : deleteEphemeral(stream, ephemeral);
     }
 
     /** Deletes ephemeral consumers. Others may be due at once, so the next call need not wait. */
@@ -184,30 +169,44 @@ final class ConsumerRepairs {
         return pending.stream().map(SavedConsumer::stream).distinct().toList();
     }
 
-    /** Creates the call that gives a consumer of this stream its number of replicas again; empty if no such repair is pending. */
-    Optional<Call> finishRescale(StreamId stream, ClusterSnapshot snapshot) {
+    /** Returns a consumer of the stream that exists, and has yet to get its number of replicas again. */
+    Optional<String> findScaled(StreamId stream, ClusterSnapshot snapshot) {
         return findPending(stream)
                 .filter(saved -> findExisting(saved, snapshot).isPresent())
-                .findFirst()
-                .map(saved -> finishCall(saved, () -> finish(saved, snapshot)));
+                .map(SavedConsumer::name)
+                .findFirst();
+    }
+
+    /** Returns a consumer of the stream that was deleted, and has yet to be created again. */
+    Optional<String> findDeleted(StreamId stream, ClusterSnapshot snapshot) {
+        return findPending(stream)
+                .filter(saved -> isDeleted(saved, snapshot))
+                .map(SavedConsumer::name)
+                .findFirst();
+    }
+
+    private static boolean isDeleted(SavedConsumer saved, ClusterSnapshot snapshot) {
+        return saved.change() == Change.DELETE && findExisting(saved, snapshot).isEmpty();
     }
 
     /**
-     * Creates the call that creates a deleted consumer of this stream again; empty if no such repair is pending.
+     * Creates the call that gives a saved consumer its configuration again; empty if no such repair is pending.
      *
      * <p>While the stream has lost peers, the meta leader can assign a new single-replica consumer to one of them, and
      * the request gets no response (2.10.27). Only a deletion makes it choose again.
      */
-    Optional<Call> finishRecreation(StreamId stream, ClusterSnapshot snapshot, Set<ServerName> lostServers) {
+    Optional<Call> restore(StreamId stream, String consumer, ClusterSnapshot snapshot, Set<ServerName> lostServers) {
         boolean hasLostPeer = stream.in(snapshot)
                 .filter(state -> lostServers.stream().anyMatch(state::hasMember))
                 .isPresent();
         return findPending(stream)
-                .filter(saved -> saved.change() == Change.DELETE
-                        && findExisting(saved, snapshot).isEmpty())
+                .filter(saved -> saved.name().equals(consumer))
+                .filter(saved -> isDeleted(saved, snapshot)
+                        || findExisting(saved, snapshot).isPresent())
                 .findFirst()
                 .map(saved -> finishCall(saved, () -> {
                     if (hasLostPeer
+                            && isDeleted(saved, snapshot)
                             && ParsedConsumerConfig.parse(saved.config()).replicas() == 1) {
                         delete(saved);
                     }
@@ -224,34 +223,8 @@ final class ConsumerRepairs {
                 "restore the configuration of the consumer " + Messages.quote(saved.name()), RETRY_INTERVAL, request);
     }
 
-    /**
-     * Finds the consumers of a stream whose only replica was on a lost server. While the stream moves, such a
-     * consumer has a second, empty peer, and no quorum.
-     */
-    static List<ConsumerState> findLost(StreamId stream, ClusterSnapshot snapshot, Set<ServerName> lostServers) {
-        Set<String> reachablePeerIds =
-                snapshot.ownClusterServers().stream().map(ServerState::peer).collect(Collectors.toSet());
-        return stream.in(snapshot).stream()
-                .flatMap(state -> state.consumers().stream())
-                .filter(consumer -> (consumer.replicas() == 1 || !consumer.durable())
-                        && consumer.members().size() > 1)
-                .filter(consumer -> consumer.members().stream()
-                        .anyMatch(peer -> peer.name() != null && lostServers.contains(peer.name())))
-                .filter(consumer -> consumer.hasLostQuorum(peer -> reachablePeerIds.contains(peer.peer())))
-                .toList();
-    }
-
-    /**
-     * Returns whether a replica of the consumer is behind, although neither a move, nor a server, nor a replica of the
-     * stream can be the reason.
-     */
     static boolean lagsOnSettledStream(ConsumerState consumer, StreamState stream, ClusterSnapshot snapshot) {
-        Predicate<Member> isReachable = peer -> StepRepairs.isReachable(peer, snapshot);
-        return consumer.isCatchingUp(isReachable)
-                && consumer.members().stream().allMatch(peer -> peer.name() != null && stream.hasMember(peer.name()))
-                && stream.live().leader() != null
-                && stream.members().size() == stream.config().replicas()
-                && stream.members().stream().allMatch(isReachable.and(Member::keepsUp));
+        return StuckConsumerGroup.lagsOnSettledStream(consumer, stream, snapshot);
     }
 
     /** A consumer that still exists needs only its replica count: the server has its other values, unredacted. */
@@ -259,11 +232,11 @@ final class ConsumerRepairs {
         ParsedConsumerConfig original = ParsedConsumerConfig.parse(saved.config());
         Optional<ConsumerState> existing = findExisting(saved, snapshot);
         if (existing.isPresent()) {
-            return restore(saved, existing.get().parsedConfig().withReplicas(original.replicas()));
+            return configure(saved, existing.get().parsedConfig().withReplicas(original.replicas()));
         }
         ObjectNode fields = original.toTree();
         List<String> redacted = JsonRedaction.removePlaceholders(fields);
-        Reply reply = restore(saved, ParsedConsumerConfig.from(fields));
+        Reply reply = configure(saved, ParsedConsumerConfig.from(fields));
         if (!reply.mayHaveSucceeded() || redacted.isEmpty()) {
             return reply;
         }
@@ -291,7 +264,7 @@ final class ConsumerRepairs {
             }
             Reply firstReply = first.send(saved);
             Reply reply = firstReply.mayHaveSucceeded()
-                    ? restore(saved, ParsedConsumerConfig.parse(saved.config()))
+                    ? configure(saved, ParsedConsumerConfig.parse(saved.config()))
                     : firstReply;
             if (!reply.mayHaveSucceeded()) {
                 return reply;
@@ -317,7 +290,7 @@ final class ConsumerRepairs {
         return saved;
     }
 
-    private Reply restore(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
+    private Reply configure(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
         Reply reply = create(saved, config);
         if (reply.mayHaveSucceeded()) {
             try {

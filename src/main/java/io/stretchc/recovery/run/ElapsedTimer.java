@@ -1,9 +1,10 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.repair.Stopwatch;
 import java.time.Duration;
 
 /** Measures the time since it was created or last restarted. */
-final class ElapsedTimer {
+final class ElapsedTimer implements Stopwatch {
     private final Clock clock;
     private long startNanos;
 
@@ -12,15 +13,13 @@ final class ElapsedTimer {
         this.startNanos = clock.nanos();
     }
 
-    void restart() {
+    @Override
+    public void restart() {
         startNanos = clock.nanos();
     }
 
-    Duration elapsed() {
+    @Override
+    public Duration elapsed() {
         return Duration.ofNanos(clock.nanos() - startNanos);
-    }
-
-    boolean exceeds(Duration limit) {
-        return elapsed().compareTo(limit) > 0;
     }
 }

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *         <li>Repeat finished steps whose effect has lapsed: a quorum rescue or a leader move.
  *         <li>Start waiting chains, the most urgent first, within the limits ({@link ChainQueue}).
  *         <li>Advance the current step of each running chain ({@link StepExecution}). The step finishes, starts a
- *             repair ({@link RepairRule}), makes its call, waits, or stops the run. The locks are checked before
+ *             repair ({@link RepairRunner}), makes its call, waits, or stops the run. The locks are checked before
  *             each call.
  *         <li>In a failover, announce once that writes are accepted again ({@link WriteAvailability}).
  *         <li>Sleep until a call returns or the poll interval ends.
@@ -74,8 +74,8 @@ public final class Engine {
     private final ApplySession session;
     private final SplitBrainGuard splitBrainGuard;
     private final ClusterPoller poller;
-    /** The chains of the current group that have started and are not done. */
-    private final List<StepChain> running = new ArrayList<>();
+    /** The same list as {@link ApplySession#runningChains}. */
+    private final List<StepChain> running;
 
     /** The failures of the chains that are set aside. The first ends the run once the others of its group are done. */
     private final List<ApplyFailure> setAside = new ArrayList<>();
@@ -224,7 +224,8 @@ public final class Engine {
         this.splitBrainGuard =
                 new SplitBrainGuard(setup.plan(), setup.topology().backbone());
         this.poller = session.poller;
-        this.planRepairs = new PlanRepairs(session, poller, splitBrainGuard, running);
+        this.running = session.runningChains;
+        this.planRepairs = new PlanRepairs(session, splitBrainGuard);
     }
 
     /**
@@ -257,7 +258,7 @@ public final class Engine {
         LOG.debug("Running {} of {} steps", pending.size(), setup.plan().steps().size());
         try {
             for (ParallelGroup group : ParallelGroup.partition(pending, consumerOrder)) {
-                planRepairs.repeatUndoneRemovals();
+                planRepairs.repairBeforeLaterSteps();
                 runGroup(group);
             }
         } catch (ApplyFailure e) {
@@ -314,7 +315,7 @@ public final class Engine {
             var sinceRoundStart = new ElapsedTimer(session.clock());
             ClusterSnapshot snapshot = round == 0 ? poller.latest() : observeDuringSteps();
             splitBrainGuard.check(snapshot, session.progress);
-            planRepairs.repeatLapsedSteps(snapshot);
+            planRepairs.repairInBackground(snapshot);
             List<StepChain> advanced = advanceChains(waiting, snapshot);
             announceRecovery(snapshot);
 

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
+import io.stretchc.recovery.steps.RepairAction.StepDown;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamId;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -35,9 +35,6 @@ record LeaderCalls(
         ClusterSnapshot snapshot) {
     private static final String STREAM_STEP_DOWN_PREFIX = "$JS.API.STREAM.LEADER.STEPDOWN.";
     private static final String CONSUMER_STEP_DOWN_PREFIX = "$JS.API.CONSUMER.LEADER.STEPDOWN.";
-    /** The status of a stream whose leader waits for the meta leader; nats-server reports it only as text. */
-    private static final String RECORDING_TERM_STATUS = "recording leadership term";
-
     private static final ObjectMapper JSON = new ObjectMapper();
     /** How long to wait for a new leader before the next step-down. */
     static final Duration ELECTION_TIME = Duration.ofMillis(800);
@@ -68,7 +65,8 @@ record LeaderCalls(
     }
 
     /** Makes the leaders of these consumers step down. Empty if none has a leader. */
-    Optional<Call> transferConsumerLeaders(StreamId stream, List<ConsumerState> consumers, List<ServerName> preferred) {
+    private Optional<Call> transferConsumerLeaders(
+            StreamId stream, List<ConsumerState> consumers, List<ServerName> preferred) {
         var requests = new TreeMap<String, String>();
         consumers.stream()
                 .filter(consumer -> consumer.live() != null)
@@ -175,50 +173,18 @@ record LeaderCalls(
                 .orElse("");
     }
 
-    /**
-     * Transfers leadership to a new peer in each Raft group of the stream that still has its old peers. Over a long
-     * distance, while clients write, the leader never reports the new peers as current although they keep up.
-     * nats-server 2.15 removes no peer until most of the others are current, so the move would never end (2.15.3).
-     *
-     * <p>Empty if no group needs it, and while a peer is still catching up: another leader would only disturb that.
-     */
-    Optional<Call> transferToNewPeers(StreamId stream) {
-        var requests = new TreeMap<String, String>();
-        stream.in(snapshot).ifPresent(state -> {
-            int replicas = state.config().replicas();
-            state.consumers()
-                    .forEach(consumer -> requests.put(
-                            CONSUMER_STEP_DOWN_PREFIX + state.name() + "." + consumer.name(),
-                            newPeerPayload(
-                                    consumer.members(), consumer.replicas() == 0 ? replicas : consumer.replicas())));
-            requests.put(STREAM_STEP_DOWN_PREFIX + state.name(), newPeerPayload(state.members(), replicas));
-        });
-        requests.values().removeIf(String::isEmpty);
-        return stepDownAll(stream, requests);
-    }
-
-    /**
-     * Triggers an election in each Raft group of the stream whose leader waits for the meta leader to record its term.
-     * A stream reports that state. A consumer shows it by lacking replicas while its stream has all. Empty if no group
-     * needs it.
-     */
-    Optional<Call> reelectUnrecordedLeaders(StreamId stream) {
-        var requests = new TreeMap<String, String>();
-        stream.in(snapshot)
-                .filter(state -> ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(version))
-                .ifPresent(state -> {
-                    int replicas = state.config().replicas();
-                    if (Objects.requireNonNullElse(state.live().pendingChange(), "")
-                            .startsWith(RECORDING_TERM_STATUS)) {
-                        requests.put(STREAM_STEP_DOWN_PREFIX + state.name(), "");
-                    }
-                    state.consumers().stream()
-                            .filter(consumer ->
-                                    state.members().size() == replicas && consumer.isUnderReplicated(replicas))
-                            .forEach(consumer ->
-                                    requests.put(CONSUMER_STEP_DOWN_PREFIX + state.name() + "." + consumer.name(), ""));
-                });
-        return stepDownAll(stream, requests);
+    /** Triggers an election in one Raft group. Empty if the snapshot lacks that group. */
+    Optional<Call> stepDown(StepDown action) {
+        StreamId stream = action.stream();
+        boolean isOfStream = action.consumer().isEmpty();
+        String subject = isOfStream
+                ? STREAM_STEP_DOWN_PREFIX + stream.name()
+                : CONSUMER_STEP_DOWN_PREFIX + stream.name() + "." + action.consumer();
+        return stream.in(snapshot)
+                .flatMap(state -> isOfStream
+                        ? Optional.of(state.members())
+                        : state.consumer(action.consumer()).map(ConsumerState::members))
+                .flatMap(peers -> stepDownAll(stream, Map.of(subject, successorPayload(action.successors(), peers))));
     }
 
     private Optional<Call> stepDownAll(StreamId stream, Map<String, String> requests) {
@@ -233,18 +199,6 @@ record LeaderCalls(
                     }
                     return bestEffortReply(errors);
                 }));
-    }
-
-    /** Returns the step-down payload that names a new peer; empty if the group does not need another leader. */
-    private String newPeerPayload(List<Member> peers, int replicas) {
-        if (peers.size() <= replicas || !peers.stream().allMatch(Member::keepsUp)) {
-            return "";
-        }
-        List<ServerName> reportedBehind = peers.stream()
-                .filter(peer -> !peer.live().current())
-                .flatMap(peer -> Stream.ofNullable(peer.name()))
-                .toList();
-        return successorPayload(reportedBehind, peers);
     }
 
     /**

@@ -158,7 +158,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
 
     /**
      * Finds the streams whose incomplete replicas no other server can take over. The loss report names this risk, and
-     * {@link IncompleteReplicaRepair} warns of them.
+     * The repair of incomplete replicas warns of them.
      */
     private List<StreamId> findIrreplaceableIncompleteReplicas(ResolvedTopology current, ClusterSnapshot snapshot) {
         var replacements = new ReplicaReplacements(current, snapshot);

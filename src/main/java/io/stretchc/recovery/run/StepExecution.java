@@ -8,6 +8,9 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
+import io.stretchc.recovery.plan.ApprovalLimits;
+import io.stretchc.recovery.repair.Defect;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
@@ -33,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *   <li>If its result is observed, it is done. This comes first, so a step never repeats work that an interrupted run
  *       or the operator has already done.
  *       A step that reloads or restarts a server also needs the {@link OutcomeCheck}.
- *   <li>If the cluster is stuck in a known way, it starts a repair; see {@link RepairRule}. A repair does not change
+ *   <li>If the cluster is stuck in a known way, it starts a repair; see {@link RepairRunner}. A repair does not change
  *       the state.
  *   <li>If its preconditions hold and an attempt is due, it makes its call.
  *   <li>Otherwise it waits, until the {@link StepWatchdog} stops the run.
@@ -59,7 +62,7 @@ final class StepExecution {
     private final UnconfirmedChecks unconfirmedChecks;
     private final StepWatchdog watchdog;
     private final RepairRunner repairs;
-    private final IncompleteReplicaRepair incompleteReplicas;
+    private final RuleRunner rules;
     private final ElapsedTimer sinceViolationsChanged;
     private final ElapsedTimer sinceSuccessorSearch;
     private ExecutionState state = ExecutionState.NEW;
@@ -80,26 +83,29 @@ final class StepExecution {
         this.outcomeCheck = new OutcomeCheck(session, step);
         this.unconfirmedChecks = new UnconfirmedChecks(session.setup.endCheck());
         this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier, this::describeOtherObstacle);
-        this.incompleteReplicas = new IncompleteReplicaRepair(session, step);
         this.repairs = new RepairRunner(
                 session,
-                step.action().completionEvidence() == Action.CompletionEvidence.INVARIANTS
-                        ? verificationRepairs()
-                        : new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules(),
-                watchdog::restartTimeout);
+                new WatchedStep(step, conditions, watchdog, calls::hasCalled),
+                Defects.at(Defect.Occasion.DURING_STEP, session.plan(), step));
+        this.rules = new RuleRunner(session, consumerDeletionRules(), watchdog::restartTimeout);
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
         this.sinceSuccessorSearch = new ElapsedTimer(session.clock());
         this.hasSentBackup = session.progress.hasBegunSending(step.id());
     }
 
-    private List<RepairRule> verificationRepairs() {
-        return List.of(
-                new RestoreConsumersRule(session, step),
-                new RestoreReplicaCountRule(session),
-                incompleteReplicas,
-                new RepeatConsumerDeletionRule(session, step),
-                IntroducePeersRule.forVerification(session, step),
-                new DropFormerPeersRule(session, step));
+    private List<RepairRule> consumerDeletionRules() {
+        StreamId stream = step.action().stream();
+        if (ApprovalLimits.EXACT.equals(session.plan().limits())) {
+            return List.of();
+        }
+        if (step.action().completionEvidence() == Action.CompletionEvidence.INVARIANTS) {
+            return List.of(new RepeatConsumerDeletionRule(session, step));
+        }
+        return stream != null
+                        && step.action().awaitsReplication()
+                        && session.plan().hasCredentialsFor(stream)
+                ? List.of(new DeleteLaggingConsumerRule(session, step, stream))
+                : List.of();
     }
 
     /** Records in the journal that the step begins. */
@@ -175,6 +181,7 @@ final class StepExecution {
         calls.collectReply();
         consumerCreationCalls.collectReply();
         repairs.collectReply();
+        rules.collectReply();
         if (state == ExecutionState.CALLING && !calls.isInFlight()) {
             transitionTo(ExecutionState.AWAITING_RESULT);
         }
@@ -221,8 +228,9 @@ final class StepExecution {
         }
         if (state != ExecutionState.CALLING) {
             repairs.startDueRepair(snapshot);
+            rules.startDueRepair(snapshot);
         }
-        if (isReadyToCall(snapshot) && checkReplicas(snapshot) && isStillApproved(snapshot)) {
+        if (isReadyToCall(snapshot) && passesGuard(snapshot)) {
             call(snapshot);
         }
         session.deletedStreams.detect(conditions.awaited(snapshot, callStatus()), snapshot);
@@ -341,13 +349,8 @@ final class StepExecution {
     private boolean isReadyToCall(ClusterSnapshot snapshot) {
         return calls.isDue()
                 && !repairs.isInFlightOrAwaitingEffect()
-                && !mayMeetFormerTags()
+                && !session.callGuard.mayMeetFormerTags(step.action())
                 && (conditions.preconditionsHold(snapshot) || isPartlyRestored(snapshot));
-    }
-
-    /** The driver places no replicas, so the steps that change the tags of further servers need not wait. */
-    private boolean mayMeetFormerTags() {
-        return session.tagPropagation.isUnderWay() && !step.action().is(Trait.NEEDS_DRIVER);
     }
 
     private void call(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
@@ -357,7 +360,7 @@ final class StepExecution {
         if (call.isEmpty() || hasItsEvidence) {
             return;
         }
-        session.loadGuard().stopIfRejected(step, snapshot);
+
         if (actionCalls.movesLeadersFirst(step.action()) || recordServers(snapshot)) {
             transitionTo(ExecutionState.CALLING);
             repairs.restartDelays();
@@ -401,33 +404,19 @@ final class StepExecution {
                         .allMatch(replica -> replica.lastSequence() < backup.lastSequence());
     }
 
-    /**
-     * Runs the {@link ReplicaGuard} before the step's first call.
-     *
-     * @return whether the call may be made; false if the replicas could not be compared yet
-     */
-    private boolean checkReplicas(ClusterSnapshot snapshot) throws ApplyFailure {
-        if (calls.hasCalled()) {
-            return true;
-        }
-        session.replicaGuard.check(step, snapshot);
-        return session.replicaGuard.findUndecided(step, snapshot).isEmpty();
-    }
-
     /** Describes what holds up the step besides its conditions, as a clause. */
     private Optional<String> describeOtherObstacle(ClusterSnapshot snapshot) {
         if (calls.hasCalled() || conditions.wasCalledByEarlierRun()) {
             return restartCheck.describeFirstError(snapshot).or(outcomeCheck::describeShortfall);
         }
-        List<StreamId> undecided = session.replicaGuard.findUndecided(step, snapshot);
-        return undecided.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Messages.format("the replicas of %s are not known to match", undecided));
+        return session.callGuard.describeUncomparedReplicas(step, snapshot);
     }
 
-    private boolean isStillApproved(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
+    private boolean passesGuard(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         try {
-            return session.approvalGuard.permitsCall(step, calls.hasCalled(), watchdog, snapshot);
+            return session.callGuard
+                    .check(step, calls.hasCalled(), watchdog, snapshot)
+                    .isEmpty();
         } catch (QueryFault e) {
             calls.recordObstacle(e);
             return false;
@@ -488,8 +477,9 @@ final class StepExecution {
             violations = current;
             sinceViolationsChanged.restart();
         }
-        if (incompleteReplicas.observeAndCheckForWork(snapshot) || repairs.hasUnfinishedRepair(snapshot)) {
+        if (repairs.hasUnfinishedRepair(snapshot) || rules.hasUnfinishedRepair(snapshot)) {
             repairs.startDueRepair(snapshot);
+            rules.startDueRepair(snapshot);
             watchdog.restartTimeout();
             watchdog.checkObstacles(snapshot, callStatus());
             return;
@@ -519,7 +509,7 @@ final class StepExecution {
             warnings.add("Warning: " + cause + " `stretchc status` shows what to do.");
         }
         violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
-        incompleteReplicas.describeRemainingDamage().ifPresent(warnings::add);
+        warnings.addAll(repairs.describeRemaining());
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.copies.describeWarnings(snapshot));
         session.poller.recordActivity();

@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
@@ -17,9 +18,6 @@ import java.util.function.Function;
 
 /** Stops the run when a step has made no progress for too long, or waits for something that can no longer happen. */
 final class StepWatchdog {
-    /** How long a replica may receive none of its missing messages before it counts as stalled. */
-    static final Duration REPLICATION_STALL_TIMEOUT = Duration.ofMinutes(1);
-
     /** How long a server that the step needs, and does not itself restart, may be unreachable. */
     private static final Duration UNREACHABLE_SERVER_TIMEOUT = Duration.ofMinutes(1);
 
@@ -146,8 +144,8 @@ final class StepWatchdog {
 
     /** The plan sizes a wait for replicas by the stream's bytes, but a stalled transfer ends that wait sooner. */
     private Duration timeout() {
-        return step.action().awaitsReplication() && step.within().compareTo(REPLICATION_STALL_TIMEOUT) > 0
-                ? REPLICATION_STALL_TIMEOUT
+        return step.action().awaitsReplication() && step.within().compareTo(ReplicationTimeout.STALL) > 0
+                ? ReplicationTimeout.STALL
                 : step.within();
     }
 

@@ -6,6 +6,7 @@ import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.Step;
@@ -44,8 +45,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
     }
 
     String describeTimeout(ClusterSnapshot snapshot, CallStatus calls, Duration elapsed) {
-        String explanation = RestartMoveRule.describeFailure(session, step, snapshot)
-                .or(() -> StalledHandover.describeFailure(step, snapshot))
+        String explanation = Defects.explainTimeout(session.plan(), session.progress, step, snapshot)
                 .orElseGet(() -> describeUnknownCause(snapshot, calls));
         return Messages.format(
                 "step %s timed out after %s s\n\n%s", StepLabels.idAndTitle(step), elapsed.toSeconds(), explanation);

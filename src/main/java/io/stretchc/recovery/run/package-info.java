@@ -5,7 +5,7 @@
  *   <li>Execution: {@code StepExecution} is the state machine of a step, {@code StepWatchdog} ends its waits, and
  *       {@code CallTracker} journals and retries its calls.
  *   <li>Calls: {@code ActionCalls} maps actions to JetStream requests and driver operations.
- *   <li>Repairs: {@code RepairRule} states their contract.
+ *   <li>Repairs: {@code RepairRunner} runs the remedies of the defects in {@code recovery.repair}.
  *   <li>Guards during a run: {@code SplitBrainGuard}, {@code ApprovalGuard}, {@code ReloadVerifier}.
  *   <li>Checks before a run: {@code ApprovalCheck}, {@code PlanDifferences}, {@code ObservedProgress}.
  *   <li>Interfaces that the caller implements: {@code Cluster}, {@code Driver}, {@code Recorder}, {@code Clock},

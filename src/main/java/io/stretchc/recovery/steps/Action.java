@@ -430,5 +430,10 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         R resetConsumer(ConsumerAction.ResetConsumer action);
 
         R verifyCluster(VerifyCluster action);
+
+        /** A visitor that only handles the steps of plans never meets such an action. */
+        default R repair(RepairAction action) {
+            throw new IllegalArgumentException("no plan has the step " + action.title());
+        }
     }
 }

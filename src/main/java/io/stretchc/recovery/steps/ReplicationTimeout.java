@@ -17,6 +17,9 @@ public final class ReplicationTimeout {
      */
     public static final long SLOWEST_BYTES_PER_SECOND = 2_000_000;
 
+    /** How long a replica may receive none of its missing messages before it counts as stalled. */
+    public static final Duration STALL = Duration.ofMinutes(1);
+
     private static final Duration EMPTY_STREAM_TIMEOUT = Duration.ofMinutes(1);
 
     private ReplicationTimeout() {}

@@ -46,7 +46,8 @@ public sealed interface StreamAction extends Action
                 MoveConsumerLeaders,
                 DeleteStream,
                 ParkStream,
-                ConsumerAction {
+                ConsumerAction,
+                RepairAction {
     @Override
     StreamId stream();
 

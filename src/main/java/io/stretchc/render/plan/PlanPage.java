@@ -6,8 +6,8 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.render.Markdown;
@@ -105,7 +105,7 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
         Plan plan = view.plan();
         ApprovalLimits limits = plan.limits();
         var stepNotes = new ArrayList<String>();
-        Repair.describePossibleRepairs(plan.steps()).ifPresent(stepNotes::add);
+        Defects.announce(plan).ifPresent(stepNotes::add);
         stepNotes.add(PlanDescriptions.CONTEXTS_NOTE);
         return new Variables<>(
                 formatName.apply(plan.title()),

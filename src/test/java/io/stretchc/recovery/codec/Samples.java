@@ -50,7 +50,7 @@ public final class Samples {
         for (Class<?> permitted : sealedType.getPermittedSubclasses()) {
             if (permitted.isRecord()) {
                 kinds.put(WireNames.kindOf(permitted), permitted);
-            } else {
+            } else if (permitted.isSealed()) {
                 kinds.putAll(kindsOf(permitted));
             }
         }

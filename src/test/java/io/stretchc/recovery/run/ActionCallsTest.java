@@ -106,7 +106,8 @@ class ActionCallsTest {
                 Set.of(),
                 world.snapshot(),
                 () -> {},
-                new CopyReporter(unused(Clock.class), line -> {}));
+                new CopyReporter(unused(Clock.class), line -> {}),
+                action -> Optional.empty());
     }
 
     /** Returns a collaborator that fails on any use: this test creates calls, and does not make them. */

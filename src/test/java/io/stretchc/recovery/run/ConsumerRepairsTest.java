@@ -5,18 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -73,10 +72,10 @@ class ConsumerRepairsTest {
                         number -> new ConsumerState("watcher" + number, /* durable= */ false, 1, "{}", List.of(), null))
                 .toList();
 
-        startRun(account).recreate(FOO, watchers).make();
+        startRun(account).deleteEphemeral(FOO, watchers).make();
 
         assertThat(account.requests).hasSameSizeAs(watchers);
-        assertThat(account.totalTimeout).isLessThan(StepWatchdog.REPLICATION_STALL_TIMEOUT);
+        assertThat(account.totalTimeout).isLessThan(ReplicationTimeout.STALL);
     }
 
     @Test
@@ -93,7 +92,7 @@ class ConsumerRepairsTest {
                 healthy.servers(), healthy.meta(), List.of(foo.with(foo.members(), List.of(consumer), foo.live())));
 
         ConsumerRepairs next = startRun(account);
-        next.finishRescale(FOO, seen).orElseThrow().make();
+        next.restore(FOO, "billing", seen, Set.of()).orElseThrow().make();
 
         assertThat(account.requests).last().asString().contains("\"num_replicas\":3", "t0k3n");
         assertThat(next.isPending(FOO)).isFalse();
@@ -116,10 +115,10 @@ class ConsumerRepairsTest {
     @Test
     void theNextRunCreatesADeletedConsumerWithoutThePlaceholder() throws QueryFault {
         var account = new ScriptedAccount("{}", ScriptedAccount.ERROR);
-        startRun(account).recreate(FOO, CONSUMERS).make();
+        startRun(account).recreateDurable(FOO, CONSUMERS, "it is lost").make();
 
         Call.Reply reply = startRun(account)
-                .finishRecreation(FOO, ClusterFixture.healthy().snapshot(), Set.of())
+                .restore(FOO, "billing", ClusterFixture.healthy().snapshot(), Set.of())
                 .orElseThrow()
                 .make();
 
@@ -137,13 +136,16 @@ class ConsumerRepairsTest {
         var single = new ConsumerState(
                 "billing", true, 1, "{\"durable_name\":\"billing\",\"num_replicas\":1}", List.of(), null);
         startRun(new ScriptedAccount("{}", ScriptedAccount.ERROR))
-                .recreate(FOO, List.of(single))
+                .recreateDurable(FOO, List.of(single), "it is lost")
                 .make();
         var account = new ScriptedAccount();
 
         startRun(account)
-                .finishRecreation(
-                        FOO, ClusterFixture.healthy().killed("us_2").snapshot(), Set.of(new ServerName("us_2")))
+                .restore(
+                        FOO,
+                        "billing",
+                        ClusterFixture.healthy().killed("us_2").snapshot(),
+                        Set.of(new ServerName("us_2")))
                 .orElseThrow()
                 .make();
 
@@ -161,62 +163,10 @@ class ConsumerRepairsTest {
         };
 
         Call.Reply reply = new ConsumerRepairs(account, full, CLOCK, new Progress())
-                .recreate(FOO, CONSUMERS)
+                .recreateDurable(FOO, CONSUMERS, "it is lost")
                 .make();
 
         assertThat(reply.mayHaveSucceeded()).isFalse();
         assertThat(account.requests).isEmpty();
-    }
-
-    /** While its stream moves, the consumer has a second, empty peer and no leader, and blocks the move (2.10.27). */
-    @Test
-    void aConsumerIsLostOnlyIfItsSingleReplicaWasOnAPermanentlyLostServer() {
-        ClusterFixture world = ClusterFixture.healthy().killed("us_2");
-        world.stream("foo").consumerMembers = List.of("us_2", "emea_3");
-        world.stream("foo").consumerReplicas = 1;
-        Set<ServerName> lost = Set.of(new ServerName("us_2"));
-
-        assertThat(ConsumerRepairs.findLost(FOO, world.snapshot(), lost))
-                .extracting(ConsumerState::name)
-                .containsExactly("dur");
-        assertThat(ConsumerRepairs.findLost(FOO, world.snapshot(), Set.of())).isEmpty();
-        world.stream("foo").consumerReplicas = 3;
-        assertThat(ConsumerRepairs.findLost(FOO, world.snapshot(), lost)).isEmpty();
-    }
-
-    @Test
-    void aLaggingConsumerIsRepairedOnlyIfItsStreamDoesNotExplainTheLag() {
-        assertThat(lagsOnSettledStream(ClusterFixture.healthy())).isTrue();
-
-        ClusterFixture copying = ClusterFixture.healthy();
-        copying.stream("foo").behind.add("us_2");
-        assertThat(lagsOnSettledStream(copying)).isFalse();
-
-        ClusterFixture moving = ClusterFixture.healthy();
-        moving.stream("foo").replicas = 2;
-        assertThat(lagsOnSettledStream(moving)).isFalse();
-
-        assertThat(lagsOnSettledStream(ClusterFixture.healthy().killed("us_2"))).isFalse();
-    }
-
-    @Test
-    void aConsumerWithCurrentReplicasIsNotRepaired() {
-        ClusterSnapshot snapshot = ClusterFixture.healthy().snapshot();
-        StreamState foo = FOO.in(snapshot).orElseThrow();
-
-        assertThat(ConsumerRepairs.lagsOnSettledStream(foo.consumers().get(0), foo, snapshot))
-                .isFalse();
-    }
-
-    /** Judges the consumer of {@code foo} as if its followers were behind. */
-    private static boolean lagsOnSettledStream(ClusterFixture world) {
-        ClusterSnapshot snapshot = world.snapshot();
-        StreamState foo = FOO.in(snapshot).orElseThrow();
-        ConsumerState consumer = foo.consumers().get(0);
-        ServerName leader = Objects.requireNonNull(foo.live().leader());
-        List<Member> peers = consumer.members().stream()
-                .map(peer -> peer.withKeepsUp(peer.is(leader)))
-                .toList();
-        return ConsumerRepairs.lagsOnSettledStream(consumer.with(peers, consumer.live()), foo, snapshot);
     }
 }

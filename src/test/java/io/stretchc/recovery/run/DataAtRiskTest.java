@@ -18,7 +18,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.plan.AlteredPlans;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -173,7 +172,7 @@ class DataAtRiskTest {
 
     @Test
     void aRepairRestartsNoServerWithMessagesOnlyInMemory() throws Exception {
-        SimulatedRun run = StuckClusters.needing(RepairKind.RESTART_SERVER).run();
+        SimulatedRun run = StuckClusters.needing("restart_server").run();
         UnaryOperator<ClusterSnapshot> stuck = run.cluster().snapshotFilter;
         run.cluster().snapshotFilter = seen -> {
             Stream<StreamState> caches = seen.servers().stream().map(server -> inMemoryOn(server.name()));
@@ -182,7 +181,8 @@ class DataAtRiskTest {
 
         assertThatThrownBy(run::runToEnd).isInstanceOf(ApplyFailure.class);
         assertThat(run.cluster().calls()).noneMatch(call -> call.startsWith("restart "));
-        assertThat(run.printedLines).anyMatch(line -> line.contains("is not restarted"));
+        assertThat(run.printedLines)
+                .anyMatch(line -> line.contains("is withheld, because that would empty `APP/emea_4`"));
     }
 
     private static StreamState inMemoryOn(ServerName server) {

@@ -577,7 +577,8 @@ class EngineTest {
         run.runToEnd();
 
         assertThat(run.cluster().journal)
-                .anyMatch(e -> e instanceof Entry.RepairCall call && call.repair() == RepairKind.REPEAT_LEADER_MOVE);
+                .anyMatch(e -> e instanceof Entry.RepairCall call
+                        && call.repair().equals(new RepairKind("repeat_leader_move")));
         assertThat(Progress.of(run.cluster().journal).finished().orElseThrow().millis())
                 .isLessThan(60_000);
     }
@@ -654,7 +655,7 @@ class EngineTest {
         hideFromMetaGroupUntilRestart(run, "us_1");
 
         assertThatThrownBy(run::runToEnd).isInstanceOf(ApplyFailure.class);
-        assertThat(hasRepair(run, RepairKind.RESTART_SERVER)).isFalse();
+        assertThat(hasRepair(run, new RepairKind("restart_server"))).isFalse();
     }
 
     private static void hideFromMetaGroupUntilRestart(SimulatedRun run, String... servers) {
@@ -682,17 +683,19 @@ class EngineTest {
                 .orElseThrow();
         run.runUntil(first.id().text());
         ServerName upgraded = Objects.requireNonNull(first.action().restartedServer());
-        run.cluster().snapshotFilter = snapshot ->
-                hasRepair(run, RepairKind.REPLACE_STALLED_LEADER) ? snapshot : withStalledReplicas(snapshot, upgraded);
+        run.cluster().snapshotFilter = snapshot -> hasRepair(run, new RepairKind("replace_stalled_leader"))
+                ? snapshot
+                : withStalledReplicas(snapshot, upgraded);
 
         run.runToEnd();
 
-        assertThat(hasRepair(run, RepairKind.REPLACE_STALLED_LEADER)).isTrue();
+        assertThat(hasRepair(run, new RepairKind("replace_stalled_leader"))).isTrue();
     }
 
     private static boolean hasRepair(SimulatedRun run, RepairKind kind) {
         return run.cluster().journal.stream()
-                .anyMatch(entry -> entry instanceof Entry.RepairCall call && call.repair() == kind);
+                .anyMatch(entry ->
+                        entry instanceof Entry.RepairCall call && call.repair().equals(kind));
     }
 
     private static ClusterSnapshot withStalledReplicas(ClusterSnapshot snapshot, ServerName server) {
@@ -712,7 +715,7 @@ class EngineTest {
     }
 
     private static boolean hasRestarted(SimulatedRun run, String server) {
-        return hasRepair(run, RepairKind.RESTART_SERVER)
+        return hasRepair(run, new RepairKind("restart_server"))
                 && run.cluster().calls().contains("restart " + server);
     }
 

@@ -38,7 +38,7 @@ class PlanRepairsTest {
 
         assertThat(run.violations()).isEmpty();
         assertThat(run.cluster().journal)
-                .anyMatch(entry ->
-                        entry instanceof Entry.RepairCall call && call.repair() == RepairKind.REPEAT_LEADER_MOVE);
+                .anyMatch(entry -> entry instanceof Entry.RepairCall call
+                        && call.repair().equals(new RepairKind("repeat_leader_move")));
     }
 }

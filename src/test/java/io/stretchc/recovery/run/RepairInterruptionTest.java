@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.StuckClusters.Stuck;
 import java.util.ArrayList;
@@ -14,40 +15,41 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks every repair against the contract in {@link RepairRule}. */
+/** Checks every repair against the contract in {@link Defect}. */
 @Tag("slow")
 class RepairInterruptionTest {
 
     @ParameterizedTest
-    @EnumSource(RepairKind.class)
-    void aRepairIsJournaledUnderItsOwnKindAndUnblocksThePlan(RepairKind kind) throws Exception {
+    @MethodSource("kinds")
+    void aRepairIsJournaledUnderItsOwnKindAndUnblocksThePlan(String kind) throws Exception {
         Stuck stuck = StuckClusters.needing(kind);
 
         stuck.run().runToEnd();
 
         assertThat(repairCalls(stuck.run()))
-                .extracting(Entry.RepairCall::repair)
+                .extracting(call -> call.repair().wireName())
                 // The end of a move also gives a consumer its number of replicas again.
-                .containsOnly(kind, kind == RepairKind.FINISH_MOVE ? RepairKind.RESCALE_CONSUMER : kind);
+                .containsOnly(kind, kind.equals("finish_move") ? "rescale_consumer" : kind);
         assertRepaired(stuck, "uninterrupted");
     }
 
     @ParameterizedTest
-    @EnumSource(RepairKind.class)
-    void aRunThatIsKilledAtEveryThirdPointOfARepairResumesToTheSameEnd(RepairKind kind) throws Exception {
+    @MethodSource("kinds")
+    void aRunThatIsKilledAtEveryThirdPointOfARepairResumesToTheSameEnd(String kind) throws Exception {
         assertResumesAfterKills(kind, index -> index % 3 == 0);
     }
 
     @Tag("exhaustive")
     @ParameterizedTest
-    @EnumSource(RepairKind.class)
-    void aRunThatIsKilledAtAnyOtherPointOfARepairResumesToTheSameEnd(RepairKind kind) throws Exception {
+    @MethodSource("kinds")
+    void aRunThatIsKilledAtAnyOtherPointOfARepairResumesToTheSameEnd(String kind) throws Exception {
         assertResumesAfterKills(kind, index -> index % 3 != 0);
     }
 
-    private static void assertResumesAfterKills(RepairKind kind, IntPredicate selectsIndex) throws Exception {
+    private static void assertResumesAfterKills(String kind, IntPredicate selectsIndex) throws Exception {
         SimulatedRun uninterrupted = StuckClusters.needing(kind).run();
         uninterrupted.runToEnd();
         List<Integer> points = uninterrupted.cluster().distinctKillPoints();
@@ -66,11 +68,21 @@ class RepairInterruptionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = RepairKind.class,
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"CANCEL_MOVE", "REPEAT_REMOVAL", "REPEAT_RESCUE", "REPEAT_LEADER_MOVE"})
-    void aRepairBeforeItsStepsOwnCallDoesNotMarkTheStepAsCalled(RepairKind kind) throws Exception {
+    @ValueSource(
+            strings = {
+                "restart_server",
+                "replace_stalled_leader",
+                "reelect_leader",
+                "rescale_stream",
+                "resend_stream_config",
+                "transfer_to_new_peer",
+                "rescale_consumer",
+                "recreate_consumer",
+                "replace_incomplete_replica",
+                "finish_move",
+                "repeat_consumer_deletion"
+            })
+    void aRepairBeforeItsStepsOwnCallDoesNotMarkTheStepAsCalled(String kind) throws Exception {
         SimulatedRun run = StuckClusters.needing(kind).run();
         run.runToEnd();
 
@@ -79,12 +91,12 @@ class RepairInterruptionTest {
         Progress afterRepair = Progress.of(journal.subList(0, journal.indexOf(repair) + 1));
 
         assertThat(afterRepair.wasCalled(repair.step())).isFalse();
-        assertThat(afterRepair.hasRepair(repair.step(), kind)).isTrue();
+        assertThat(afterRepair.hasRepair(repair.step(), new RepairKind(kind))).isTrue();
     }
 
     @ParameterizedTest
-    @EnumSource(RepairKind.class)
-    void aRepairIsNotMadeIfItCannotBeJournaled(RepairKind kind) throws Exception {
+    @MethodSource("kinds")
+    void aRepairIsNotMadeIfItCannotBeJournaled(String kind) throws Exception {
         SimulatedRun run = StuckClusters.needing(kind).run();
         var callsBeforeRepair = new ArrayList<String>();
         run.recorder = entry -> {
@@ -101,10 +113,8 @@ class RepairInterruptionTest {
 
     /** Earlier versions journaled a repair as a call of its step. */
     @ParameterizedTest
-    @EnumSource(
-            value = RepairKind.class,
-            names = {"RESCALE_STREAM", "RESCALE_CONSUMER", "RECREATE_CONSUMER"})
-    void aHalfDoneRepairInTheJournalOfAnEarlierVersionIsCompleted(RepairKind kind) throws Exception {
+    @ValueSource(strings = {"rescale_stream", "rescale_consumer", "recreate_consumer"})
+    void aHalfDoneRepairInTheJournalOfAnEarlierVersionIsCompleted(String kind) throws Exception {
         SimulatedRun uninterrupted = StuckClusters.needing(kind).run();
         uninterrupted.runToEnd();
 
@@ -136,5 +146,25 @@ class RepairInterruptionTest {
                 .filter(Entry.RepairCall.class::isInstance)
                 .map(Entry.RepairCall.class::cast)
                 .toList();
+    }
+
+    /** The repairs that have a stuck cluster. Journals of format 1 have these names. */
+    static List<String> kinds() {
+        return List.of(
+                "restart_server",
+                "replace_stalled_leader",
+                "reelect_leader",
+                "rescale_stream",
+                "resend_stream_config",
+                "transfer_to_new_peer",
+                "rescale_consumer",
+                "recreate_consumer",
+                "replace_incomplete_replica",
+                "cancel_move",
+                "finish_move",
+                "repeat_removal",
+                "repeat_rescue",
+                "repeat_leader_move",
+                "repeat_consumer_deletion");
     }
 }

@@ -11,7 +11,6 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.journal.Entry;
-import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -40,28 +39,30 @@ final class StuckClusters {
      */
     record Stuck(SimulatedRun run, BooleanSupplier isRepaired) {}
 
-    static Stuck needing(RepairKind kind) throws Exception {
+    static Stuck needing(String kind) throws Exception {
         return switch (kind) {
-            case RESTART_SERVER -> arbiterThatBringsNoLeader();
-            case REPLACE_STALLED_LEADER -> stalledReplicaDuringUpgrade();
-            case REELECT_LEADER -> stuckUntil("$JS.API.STREAM.LEADER.STEPDOWN.foo", StuckClusters::withUnrecordedTerm);
-            case RESCALE_STREAM -> streamThatLacksAReplica();
-            case RESEND_STREAM_CONFIG -> stuckUntil("$JS.API.STREAM.UPDATE.foo", StuckClusters::withoutLeader);
-            case TRANSFER_TO_NEW_PEER ->
+            case "restart_server" -> arbiterThatBringsNoLeader();
+            case "replace_stalled_leader" -> stalledReplicaDuringUpgrade();
+            case "reelect_leader" ->
+                stuckUntil("$JS.API.STREAM.LEADER.STEPDOWN.foo", StuckClusters::withUnrecordedTerm);
+            case "rescale_stream" -> streamThatLacksAReplica();
+            case "resend_stream_config" -> stuckUntil("$JS.API.STREAM.UPDATE.foo", StuckClusters::withoutLeader);
+            case "transfer_to_new_peer" ->
                 stuckUntil(
                         "$JS.API.STREAM.LEADER.STEPDOWN.foo",
                         stream -> withOldPeer(stream, /* oldPeerKeepsUp= */ true));
-            case RESCALE_CONSUMER -> stuckConsumer(3, List.of("emea_1", "emea_2", "emea_3"));
-            case RECREATE_CONSUMER -> stuckConsumer(1, List.of("us_2", "emea_3"));
-            case REPLACE_INCOMPLETE_REPLICA -> incompleteReplica();
-            case CANCEL_MOVE -> moveTowardsTheLostSite();
-            case FINISH_MOVE -> moveThatANewConsumerBlocks();
-            case REPEAT_REMOVAL -> afterStep("recover", "2.11.17", "remove-us_1", cluster -> cluster.rejoin("us_1"));
-            case REPEAT_RESCUE ->
+            case "rescale_consumer" -> stuckConsumer(3, List.of("emea_1", "emea_2", "emea_3"));
+            case "recreate_consumer" -> stuckConsumer(1, List.of("us_2", "emea_3"));
+            case "replace_incomplete_replica" -> incompleteReplica();
+            case "cancel_move" -> moveTowardsTheLostSite();
+            case "finish_move" -> moveThatANewConsumerBlocks();
+            case "repeat_removal" -> afterStep("recover", "2.11.17", "remove-us_1", cluster -> cluster.rejoin("us_1"));
+            case "repeat_rescue" ->
                 afterStep("recover", "2.15.3", "await-leader", cluster -> cluster.passTime(Duration.ofMinutes(10)));
-            case REPEAT_LEADER_MOVE ->
+            case "repeat_leader_move" ->
                 afterStep("readmit", "2.10.27", "lead-meta-emea_2", cluster -> cluster.elects("emea_3"));
-            case REPEAT_CONSUMER_DELETION -> revivedConsumer();
+            case "repeat_consumer_deletion" -> revivedConsumer();
+            default -> throw new IllegalArgumentException("no cluster needs the repair " + kind);
         };
     }
 

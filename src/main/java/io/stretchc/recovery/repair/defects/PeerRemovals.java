@@ -1,21 +1,23 @@
-package io.stretchc.recovery.run;
+package io.stretchc.recovery.repair.defects;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.run.Call.Reply;
-import io.stretchc.recovery.run.JetStreamApi.Response;
-import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.repair.Stopwatch;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.RepairAction.DropPeers;
+import io.stretchc.recovery.steps.RepairAction.ScaleConsumers;
+import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  * paused writes for more than 30 s (2.12.15).
  */
 final class PeerRemovals {
-    private static final Duration EFFECT_TIME = Duration.ofMillis(200);
 
     /** A consumer that began to move between two removals can still propose its outdated peers for this long. */
     private static final Duration SETTLING_TIME = Duration.ofSeconds(2);
@@ -48,19 +49,14 @@ final class PeerRemovals {
     /** The limit of nats-server. A moving stream can have more peers. */
     private static final int MOST_REPLICAS = 5;
 
-    private final ApplySession session;
-    private final Step step;
+    private final RepairSite site;
     private final StreamId stream;
 
-    /** Whether the latest removal found no replacement. Calls set it. */
-    private volatile boolean lacksReplacement;
+    private @Nullable Stopwatch sinceRemoval;
 
-    private @Nullable ElapsedTimer sinceRemoval;
-
-    PeerRemovals(ApplySession session, Step step, StreamId stream) {
-        this.session = session;
-        this.step = step;
-        this.stream = stream;
+    PeerRemovals(RepairSite site) {
+        this.site = site;
+        this.stream = site.stream();
     }
 
     boolean isSettling() {
@@ -98,34 +94,33 @@ final class PeerRemovals {
     }
 
     private int awaitedReplicas() {
-        return step.action().awaitedReplicas();
+        return site.step().action().awaitedReplicas();
     }
 
     /**
-     * Returns the next call; empty while replicas catch up, and when the stream has only its final peers.
+     * Returns the next actions; empty while replicas catch up, and when the stream has only its final peers.
      *
      * @param consumers those that must keep their positions
      */
-    Optional<Call> findNextCall(MovingStream move, List<ConsumerState> consumers) {
-        ActionCalls calls = session.actionCalls(move.snapshot());
+    List<Action> findNextActions(MovingStream move, List<ConsumerState> consumers) {
         if (consumers.stream().anyMatch(move::isReplicating)) {
-            return Optional.empty();
+            return List.of();
         }
         if (isScaledDown(move)) {
-            return calls.scaleStream(new ScaleStream(stream, awaitedReplicas()));
+            return List.of(new ScaleStream(stream, awaitedReplicas()));
         }
         if (!move.isCopied() || (move.leaving().isEmpty() && !move.hasExtraPeers() && !isScaledUp(move))) {
-            return Optional.empty();
+            return List.of();
         }
         if (!move.isLedByStayingPeer() && !isLeaderChosenByServer(move)) {
-            return Optional.of(calls.leaderCalls().transferStreamLeader(move.state(), move.stayingServers()));
+            return List.of(new MoveStreamLeader(stream, move.stayingServers()));
         }
         // Scaling down keeps the leader, and otherwise prefers the old peers.
         if (isScaledUp(move) && (awaitedReplicas() == 1 || move.leaving().isEmpty())) {
-            return prepareOrScaleBack(move, consumers, calls);
+            return prepareOrScaleBack(move, consumers);
         }
         if (!needsScaling(move)) {
-            return Optional.of(prepareOrRemove(move, consumers, calls));
+            return prepareOrRemove(move, consumers);
         }
         return scale(move, consumers);
     }
@@ -147,10 +142,11 @@ final class PeerRemovals {
                                 move.hasStrayReplica(consumer) || consumer.isUnderReplicated(awaitedReplicas()));
     }
 
-    /** Returns the next call that gives the stream another number of replicas, until {@link #findNextCall} restores it. */
-    Optional<Call> scale(MovingStream move, List<ConsumerState> consumers) {
-        ActionCalls calls = session.actionCalls(move.snapshot());
-        return awaitedReplicas() > FEWEST_REPLICAS ? scaleDown(move, calls) : prepareOrScaleUp(move, consumers, calls);
+    /** Returns the next actions that give the stream another number of replicas, until {@link #findNextActions} restores it. */
+    List<Action> scale(MovingStream move, List<ConsumerState> consumers) {
+        return awaitedReplicas() > FEWEST_REPLICAS
+                ? Groups.scaleDown(move.state(), FEWEST_REPLICAS)
+                : prepareOrScaleUp(move, consumers);
     }
 
     /**
@@ -162,20 +158,20 @@ final class PeerRemovals {
     }
 
     /**
-     * Returns the next call that ends the move at once, without dropping an old peer. An old peer then stays the leader
-     * while the new ones catch up, and {@link #findNextCall} does the rest. Empty while consumers catch up, and if the
+     * Returns the next actions that end the move at once, without dropping an old peer. An old peer then stays the leader
+     * while the new ones catch up, and {@link #findNextActions} does the rest. Empty while consumers catch up, and if the
      * stream cannot be scaled up safely.
      */
-    Optional<Call> keepOldPeers(MovingStream move, List<ConsumerState> consumers) {
+    List<Action> keepOldPeers(MovingStream move, List<ConsumerState> consumers) {
         // Beyond the limit, a new peer is dropped. The empty replicas that a consumer gets instead would be a quorum.
         boolean endangersConsumers = move.state().members().size() > MOST_REPLICAS
                 && consumers.stream().anyMatch(ConsumerState::durable);
         if (awaitedReplicas() >= MOST_REPLICAS
                 || endangersConsumers
                 || consumers.stream().anyMatch(move::isReplicating)) {
-            return Optional.empty();
+            return List.of();
         }
-        return prepareOrScaleUp(move, consumers, session.actionCalls(move.snapshot()));
+        return prepareOrScaleUp(move, consumers);
     }
 
     /** Returns whether the stream has another number of replicas only to end its move. */
@@ -192,49 +188,39 @@ final class PeerRemovals {
         return awaitedReplicas() > 0 && move.state().config().replicas() > awaitedReplicas() && !move.hasExtraPeers();
     }
 
-    /** nats-server also lowers the configured replicas of consumers, and does not raise them again. */
-    private Optional<Call> scaleDown(MovingStream move, ActionCalls calls) {
-        List<ConsumerState> affected = move.state().consumers().stream()
-                .filter(consumer -> consumer.durable() && consumer.replicas() > FEWEST_REPLICAS)
-                .toList();
-        return calls.scaleStream(new ScaleStream(stream, FEWEST_REPLICAS))
-                .map(call -> session.consumerRepairs.afterSaving(stream, affected, call));
-    }
-
     /**
      * Scales the stream to its reachable peers, so nothing is copied. A consumer that inherits its one replica would
      * follow the stream, and its empty peer could become the leader. So it gets that number as its own setting first.
      */
-    private Optional<Call> prepareOrScaleUp(MovingStream move, List<ConsumerState> consumers, ActionCalls calls) {
+    private List<Action> prepareOrScaleUp(MovingStream move, List<ConsumerState> consumers) {
         List<ConsumerState> inheriting = consumers.stream()
                 .filter(consumer -> awaitedReplicas() == 1 && consumer.durable() && consumer.replicas() == 0)
                 .toList();
         if (!inheriting.isEmpty()) {
-            return Optional.of(session.consumerRepairs.scaleTemporarily(stream, inheriting, 1));
+            return List.of(new ScaleConsumers(stream, Groups.names(inheriting), 1));
         }
         int reachable =
                 (int) move.state().members().stream().filter(move::isReachable).count();
-        return calls.scaleStream(
-                new ScaleStream(stream, Math.min(Math.max(reachable, awaitedReplicas() + 1), MOST_REPLICAS)));
+        return List.of(new ScaleStream(stream, Math.min(Math.max(reachable, awaitedReplicas() + 1), MOST_REPLICAS)));
     }
 
     /** If nats-server has a choice of followers to drop, every durable consumer needs a replica on all peers first. */
-    private Optional<Call> prepareOrScaleBack(MovingStream move, List<ConsumerState> consumers, ActionCalls calls) {
+    private List<Action> prepareOrScaleBack(MovingStream move, List<ConsumerState> consumers) {
         int peers = move.state().members().size();
         List<ConsumerState> smaller = consumers.stream()
                 .filter(consumer -> consumer.durable() && consumer.replicas() > 0 && consumer.replicas() < peers)
                 .toList();
         return smaller.isEmpty() || peers <= FEWEST_REPLICAS
-                ? calls.scaleStream(new ScaleStream(stream, awaitedReplicas()))
-                : Optional.of(session.consumerRepairs.scaleTemporarily(stream, smaller, peers));
+                ? List.of(new ScaleStream(stream, awaitedReplicas()))
+                : List.of(new ScaleConsumers(stream, Groups.names(smaller), peers));
     }
 
     /**
-     * Returns the next call that takes the consumers off the peers in the former cluster, and leaves the stream its
+     * Returns the next actions that take the consumers off the peers in the former cluster, and leaves the stream its
      * peers. That needs a meta leader without a replica, and no server that could replace a peer. Empty without them,
      * and while consumers catch up.
      */
-    Optional<Call> reassignConsumers(MovingStream move, List<ConsumerState> consumers) {
+    List<Action> reassignConsumers(MovingStream move, List<ConsumerState> consumers) {
         List<ServerName> outsiders =
                 move.serversWithoutReplica().stream().map(ServerState::name).toList();
         if (outsiders.isEmpty()
@@ -242,40 +228,40 @@ final class PeerRemovals {
                 || move.formerCluster().filter(move::hasSpareServerIn).isPresent()
                 || move.state().config().replicas() == 1
                 || consumers.stream().anyMatch(move::isReplicating)) {
-            return Optional.empty();
+            return List.of();
         }
         if (!outsiders.contains(move.snapshot().meta().live().leader())) {
-            return Optional.of(
-                    session.actionCalls(move.snapshot()).leaderCalls().transferMetaLeader(outsiders));
+            return List.of(new MoveMetaLeader(outsiders));
         }
-        return replicateSingleConsumers(move, consumers).or(() -> Optional.of(remove(move.leaving())));
+        List<Action> preparation = replicateSingleConsumers(move, consumers);
+        return preparation.isEmpty() ? remove(move.leaving()) : preparation;
     }
 
     /** An empty peer can become the leader of a consumer that had one replica, so such consumers get more first. */
-    private Optional<Call> replicateSingleConsumers(MovingStream move, List<ConsumerState> consumers) {
+    private List<Action> replicateSingleConsumers(MovingStream move, List<ConsumerState> consumers) {
         List<ConsumerState> single = consumers.stream()
                 .filter(consumer -> consumer.durable()
                         && consumer.replicas() == 1
                         && consumer.members().size() == 1)
                 .toList();
         return single.isEmpty()
-                ? Optional.empty()
-                : Optional.of(session.consumerRepairs.scaleTemporarily(
-                        stream, single, move.state().config().replicas()));
+                ? List.of()
+                : List.of(new ScaleConsumers(
+                        stream, Groups.names(single), move.state().config().replicas()));
     }
 
-    private Call prepareOrRemove(MovingStream move, List<ConsumerState> consumers, ActionCalls calls) {
-        Optional<Call> preparation = replicateSingleConsumers(move, consumers);
-        if (preparation.isPresent()) {
-            return preparation.get();
+    private List<Action> prepareOrRemove(MovingStream move, List<ConsumerState> consumers) {
+        List<Action> preparation = replicateSingleConsumers(move, consumers);
+        if (!preparation.isEmpty()) {
+            return preparation;
         }
         int replicas = move.state().config().replicas();
         ServerName metaLeader = move.snapshot().meta().live().leader();
-        if (lacksReplacement
+        if (site.probes().lacksReplacement(stream)
                 && (move.hasExtraPeers() || isScaledUp(move))
                 && metaLeader != null
                 && !move.state().hasMember(metaLeader)) {
-            return calls.leaderCalls().transferMetaLeader(move.stayingServers());
+            return List.of(new MoveMetaLeader(move.stayingServers()));
         }
         // Between two removals, nats-server can take a new peer for an old one, and hand the stream to the wrong peer.
         boolean canRemoveAll =
@@ -283,28 +269,10 @@ final class PeerRemovals {
         return remove(canRemoveAll ? move.leaving() : move.leaving().subList(0, 1));
     }
 
-    private Call remove(List<Member> peers) {
-        sinceRemoval = new ElapsedTimer(session.clock());
-        String subject = "$JS.API.STREAM.PEER.REMOVE." + stream.name();
-        List<String> namesOrIds = peers.stream()
-                .map(peer -> peer.name() == null ? peer.peer() : peer.name().text())
-                .toList();
-        return new Call(subject + " " + String.join(", ", namesOrIds), EFFECT_TIME, () -> {
-            for (String nameOrId : namesOrIds) {
-                String payload = JsonNodeFactory.instance
-                        .objectNode()
-                        .put("peer", nameOrId)
-                        .toString();
-                Response response =
-                        new JetStreamApi(session.setup.cluster()).request(stream.account(), subject, payload);
-                lacksReplacement = response.hasError(ErrorCode.PEER_REMAP_FAILED);
-                if (!lacksReplacement) {
-                    return response.hasError(ErrorCode.PEER_NOT_MEMBER)
-                            ? response.toToleratedReply()
-                            : response.toReply();
-                }
-            }
-            return Reply.success("no other server takes the place of a removed peer");
-        });
+    private List<Action> remove(List<Member> peers) {
+        sinceRemoval = site.startStopwatch();
+        return List.of(new DropPeers(
+                stream,
+                peers.stream().map(peer -> new Peer(peer.peer(), peer.name())).toList()));
     }
 }

@@ -1,8 +1,9 @@
-package io.stretchc.recovery.run;
+package io.stretchc.recovery.repair.defects;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
 import java.util.List;
@@ -35,21 +36,19 @@ final class StalledHandover {
         STALL
     }
 
-    private final Step step;
-    private final ConditionTimer symptoms;
+    private final RepairSite site;
 
-    StalledHandover(Step step, Clock clock) {
-        this.step = step;
-        this.symptoms = new ConditionTimer(clock);
+    StalledHandover(RepairSite site) {
+        this.site = site;
     }
 
     /** Observes the stream in the next snapshot, and returns its move if that has stalled. */
     Optional<MovingStream> observe(StreamState state, ClusterSnapshot snapshot) {
+        Step step = site.step();
         MovingStream move = MovingStream.of(withAllPeers(state), step, snapshot);
-        boolean hasStableLeader =
-                symptoms.hasLasted(Symptom.LEADER, state.live().leader() != null, STABLE_LEADER_TIME);
+        boolean hasStableLeader = site.hasLasted(Symptom.LEADER, state.live().leader() != null, STABLE_LEADER_TIME);
         boolean isStalled = !hasStableLeader && awaitsMessages(step, move);
-        return symptoms.hasLasted(Symptom.STALL, isStalled, STALL_TIME) ? Optional.of(move) : Optional.empty();
+        return site.hasLasted(Symptom.STALL, isStalled, STALL_TIME) ? Optional.of(move) : Optional.empty();
     }
 
     /** Returns the impact, the cause and the remedy for a step that has timed out between two such leaders. */

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.run;
+package io.stretchc.recovery.repair.defects;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;

@@ -1,6 +1,11 @@
-package io.stretchc.recovery.run;
+package io.stretchc.recovery.repair.defects;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.recovery.repair.Repair;
+import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.repair.Stopwatch;
+import io.stretchc.recovery.steps.RepairAction.ScaleConsumers;
+import io.stretchc.recovery.steps.RepairAction.StepDown;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,54 +23,60 @@ import java.util.Optional;
 final class BlockingDurables {
     private static final Duration CALL_INTERVAL = Duration.ofMillis(100);
 
-    private final ApplySession session;
+    /** How long a consumer may take to elect its next leader. */
+    private static final Duration ELECTION_TIME = Duration.ofMillis(800);
+
+    private final RepairSite site;
     private final StreamId stream;
     private final PeerRemovals removals;
 
     /** The time since each consumer's leader was told to step down. A second request would depose its successor. */
-    private final Map<String, ElapsedTimer> sinceStepDown = new HashMap<>();
+    private final Map<String, Stopwatch> sinceStepDown = new HashMap<>();
 
-    BlockingDurables(ApplySession session, StreamId stream, PeerRemovals removals) {
-        this.session = session;
-        this.stream = stream;
+    BlockingDurables(RepairSite site, PeerRemovals removals) {
+        this.site = site;
+        this.stream = site.stream();
         this.removals = removals;
     }
 
     /**
-     * Returns the next call; empty if no durable consumer blocks the move, or none can be moved now.
+     * Returns the next remedy; empty if no durable consumer blocks the move, or none can be moved now.
      *
      * @param protectedConsumers those that must keep their positions
      */
-    Optional<Call> findNextCall(MovingStream move, List<ConsumerState> protectedConsumers) {
+    Optional<Repair> findRemedy(MovingStream move, List<ConsumerState> protectedConsumers) {
         List<ConsumerState> durable = move.findBlockingConsumers().stream()
                 .filter(ConsumerState::durable)
                 .toList();
         if (durable.stream().anyMatch(consumer -> !canScaleDown(consumer, move))) {
-            return removals.reassignConsumers(move, protectedConsumers);
+            return Repair.ofAny(ConsumerBlockedMove.BLOCKED, removals.reassignConsumers(move, protectedConsumers));
         }
         return scaleDown(durable, move)
                 .or(() -> transferLeaders(durable, move))
-                .map(call -> call.withRetryInterval(CALL_INTERVAL));
+                .map(remedy -> remedy.withEffectTime(CALL_INTERVAL));
     }
 
-    private Optional<Call> scaleDown(List<ConsumerState> consumers, MovingStream move) {
+    private Optional<Repair> scaleDown(List<ConsumerState> consumers, MovingStream move) {
         List<ConsumerState> ready = consumers.stream()
                 .filter(consumer -> isLedByStayingPeer(consumer, move))
                 .toList();
         return ready.isEmpty()
                 ? Optional.empty()
-                : Optional.of(session.consumerRepairs.scaleTemporarily(stream, ready, 1));
+                : Optional.of(
+                        Repair.of(ConsumerBlockedMove.BLOCKED, new ScaleConsumers(stream, Groups.names(ready), 1)));
     }
 
-    private Optional<Call> transferLeaders(List<ConsumerState> consumers, MovingStream move) {
-        sinceStepDown.values().removeIf(timer -> timer.exceeds(LeaderCalls.ELECTION_TIME));
+    private Optional<Repair> transferLeaders(List<ConsumerState> consumers, MovingStream move) {
+        sinceStepDown.values().removeIf(timer -> timer.exceeds(ELECTION_TIME));
         List<ConsumerState> due = consumers.stream()
                 .filter(consumer -> consumer.live() != null && !sinceStepDown.containsKey(consumer.name()))
                 .toList();
-        due.forEach(consumer -> sinceStepDown.put(consumer.name(), new ElapsedTimer(session.clock())));
-        return session.actionCalls(move.snapshot())
-                .leaderCalls()
-                .transferConsumerLeaders(stream, due, move.stayingServers());
+        due.forEach(consumer -> sinceStepDown.put(consumer.name(), site.startStopwatch()));
+        return Repair.ofAny(
+                ConsumerBlockedMove.BLOCKED,
+                due.stream()
+                        .map(consumer -> new StepDown(stream, consumer.name(), move.stayingServers()))
+                        .toList());
     }
 
     /** The consumers of an interest stream or a work queue must have as many replicas as the stream. */

@@ -1,0 +1,52 @@
+package io.stretchc.recovery.repair;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.EnlargedGroup;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ReplicaGroup;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Evidence that polled snapshots lack: further queries, and what the run has learned from its own calls. No probe changes
+ * the cluster. One whose query fails warns the operator, and finds nothing.
+ */
+public interface Probes {
+    /** Returns the snapshot with its {@linkplain EnlargedGroup enlarged Raft groups}. */
+    ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot);
+
+    /** Returns those of the groups that have a member which counts too few peers. */
+    List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot);
+
+    /** Returns whether the run can log in to the account of a stream, which the plan need not mention. */
+    boolean hasCredentialsFor(StreamId stream);
+
+    /** Returns whether the meta leader has so many changes to apply that a further one would be overtaken. */
+    boolean hasMetaBacklog(ClusterSnapshot snapshot);
+
+    /**
+     * Returns whether the meta leader lists consumers of the stream that no reachable server has. The list is read in the
+     * background every few seconds, so the first answer is no.
+     */
+    boolean hasUnreachableConsumers(StreamState stream);
+
+    /** Returns whether the latest update of the stream was rejected, because an earlier move is under way. */
+    boolean isBlockedByMove(StreamId stream);
+
+    /** Returns whether the latest removal of a peer from the stream found no server to replace it. */
+    boolean lacksReplacement(StreamId stream);
+
+    /** Returns whether the stream had the peer when this run began to move it; false if an earlier run did. */
+    boolean wasPeerBeforeMove(StreamId stream, Member peer);
+
+    /** Returns the streams with consumers that a repair has changed, and not restored yet. */
+    List<StreamId> streamsWithUnrestoredConsumers();
+
+    /** Returns a consumer that exists, and has yet to get its own number of replicas back from a repair. */
+    Optional<String> findScaledConsumer(StreamId stream, ClusterSnapshot snapshot);
+
+    /** Returns a consumer that a repair has deleted, and has yet to create again. */
+    Optional<String> findDeletedConsumer(StreamId stream, ClusterSnapshot snapshot);
+}

@@ -1,0 +1,76 @@
+package io.stretchc.recovery.repair;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A detector for a defect that only {@link Probes} show. It looks once, and again after each repair. What is left after
+ * a few attempts becomes a warning, so that it cannot fail a plan that has reached its goal.
+ */
+public abstract class ProbingDetector implements Detector {
+    private static final int MAX_ATTEMPTS = 3;
+    private static final Duration EFFECT_TIME = Duration.ofMillis(500);
+
+    protected final RepairSite site;
+    private Optional<Repair> found = Optional.empty();
+    private boolean isLookDue = true;
+    private int attempts;
+
+    protected ProbingDetector(RepairSite site) {
+        this.site = site;
+    }
+
+    /** Returns one remedy for all occurrences. */
+    protected abstract Optional<Repair> probe(ClusterSnapshot snapshot);
+
+    /** Returns a sentence about what the operator does if the repair fails. */
+    protected abstract String describeWayOut();
+
+    /** Returns whether a snapshot shows more that must be checked than the earlier ones did. */
+    protected boolean hasMoreToCheck(ClusterSnapshot snapshot) {
+        return false;
+    }
+
+    @Override
+    public final List<Repair> detect(ClusterSnapshot snapshot) {
+        if (hasMoreToCheck(snapshot) || isLookDue) {
+            isLookDue = false;
+            found = probe(snapshot).flatMap(this::keepPossible);
+        }
+        return found.stream().toList();
+    }
+
+    private Optional<Repair> keepPossible(Repair remedy) {
+        Map<Boolean, List<Action>> byPossibility = remedy.actions().stream()
+                .collect(Collectors.partitioningBy(action -> attempts < MAX_ATTEMPTS && hasCredentials(action)));
+        Repair.ofAny(remedy.cause(), byPossibility.getOrDefault(false, List.of()))
+                .ifPresent(left -> site.warn(
+                        "could not repair " + left.subject() + ", where " + left.cause() + ". " + describeWayOut()));
+        return Repair.ofAny(remedy.cause(), byPossibility.getOrDefault(true, List.of()))
+                .map(possible -> possible.withEffectTime(EFFECT_TIME));
+    }
+
+    private boolean hasCredentials(Action action) {
+        StreamId stream = action.stream();
+        return stream == null
+                || action.requiredAccount().isEmpty()
+                || site.probes().hasCredentialsFor(stream);
+    }
+
+    @Override
+    public final boolean isSettling(ClusterSnapshot snapshot) {
+        return !detect(snapshot).isEmpty();
+    }
+
+    @Override
+    public final void beforeRemedy(Repair remedy) {
+        attempts++;
+        isLookDue = true;
+    }
+}

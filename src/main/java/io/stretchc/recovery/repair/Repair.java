@@ -1,0 +1,66 @@
+package io.stretchc.recovery.repair;
+
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One occurrence of a {@link Defect}, and what is done about it next. The actions run in order, as one call, and are all
+ * prepared from the same snapshot. After a failure, the remaining actions on the same stream are left out.
+ *
+ * @param cause what the detector has checked, as a clause to follow "because"; the note adds the stream or server
+ * @param effectTime how long the next call waits for the effect; null for the time that the actions themselves need
+ * @param step the step under which the journal records the repair; null for that of the {@link RepairSite}
+ */
+public record Repair(
+        String cause,
+        List<Action> actions,
+        @Nullable Duration effectTime,
+        @Nullable Step step) {
+    public Repair {
+        if (actions.isEmpty()) {
+            throw new IllegalArgumentException("a remedy has no action");
+        }
+        actions = List.copyOf(actions);
+    }
+
+    public static Repair of(String cause, Action... actions) {
+        return new Repair(cause, List.of(actions), null, null);
+    }
+
+    /** Returns empty if there are no actions. */
+    public static Optional<Repair> ofAny(String cause, List<? extends Action> actions) {
+        return actions.isEmpty() ? Optional.empty() : Optional.of(new Repair(cause, List.copyOf(actions), null, null));
+    }
+
+    public Repair withEffectTime(Duration time) {
+        return new Repair(cause, actions, time, step);
+    }
+
+    public Repair onBehalfOf(Step other) {
+        return new Repair(cause, actions, effectTime, other);
+    }
+
+    /** Names what the actions change: their streams, or else their servers, or else the meta group. */
+    public String subject() {
+        List<String> streams = actions.stream()
+                .flatMap(action -> Stream.ofNullable(action.stream()))
+                .map(StreamId::path)
+                .distinct()
+                .toList();
+        if (!streams.isEmpty()) {
+            return (streams.size() == 1 ? "stream " : "streams ") + Messages.format("%s", streams);
+        }
+        return actions.stream()
+                .flatMap(action -> Stream.ofNullable(action.restartedServer()))
+                .findFirst()
+                .map(server -> "server " + Messages.quote(server))
+                .orElse("the meta group");
+    }
+}

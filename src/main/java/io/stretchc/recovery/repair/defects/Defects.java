@@ -1,0 +1,65 @@
+package io.stretchc.recovery.repair.defects;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ApprovalLimits;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.repair.Defect;
+import io.stretchc.recovery.steps.Step;
+import java.util.List;
+import java.util.Optional;
+
+/** The registry of defects. Plans announce repairs from it, and the executor knows no others. */
+public final class Defects {
+    /** At one step, an earlier defect is repaired first. */
+    public static final List<Defect> ALL = List.of(
+            new UnjoinedServer(),
+            new StalledLeader(),
+            new DroppedNewPeer(),
+            new MoveToLostServers(),
+            new BlockedTenantMove(),
+            new UnrestoredConsumer(),
+            new LostConsumer(),
+            new UnrecordedTerm(),
+            new MissingReplica(),
+            new UnacquaintedPeers(),
+            new LingeringOldPeers(),
+            new StuckConsumerGroup(),
+            new StrayConsumerReplica(),
+            new IncompleteInterestReplica(),
+            new UndercountedPeers(),
+            new CountedFormerPeer(),
+            new HiddenOldPeers(),
+            new ConsumerBlockedMove(),
+            new RejoinedServer(),
+            new ExpiredRescue(),
+            new UndoneLeaderMove());
+
+    private Defects() {}
+
+    /** Returns the defects that the executor watches for on an occasion of a step. */
+    public static List<Defect> at(Defect.Occasion occasion, Plan plan, Step step) {
+        return ALL.stream()
+                .filter(defect -> defect.occasion() == occasion && defect.appliesTo(plan, step))
+                .toList();
+    }
+
+    /** Returns a sentence that lists every repair that a run of the plan can make; empty if there is none. */
+    public static Optional<String> announce(Plan plan) {
+        List<String> treatments = ALL.stream()
+                .filter(defect -> plan.steps().stream().anyMatch(step -> defect.appliesTo(plan, step)))
+                .map(Defect::treatment)
+                .distinct()
+                .toList();
+        return treatments.isEmpty() || ApprovalLimits.EXACT.equals(plan.limits())
+                ? Optional.empty()
+                : Optional.of("If the cluster is stuck, `apply` may also: " + String.join("; ", treatments) + ".");
+    }
+
+    /** Explains the timeout of a step, if a defect does. */
+    public static Optional<String> explainTimeout(Plan plan, Progress progress, Step step, ClusterSnapshot snapshot) {
+        return ALL.stream()
+                .flatMap(defect -> defect.explainTimeout(plan, progress, step, snapshot).stream())
+                .findFirst();
+    }
+}

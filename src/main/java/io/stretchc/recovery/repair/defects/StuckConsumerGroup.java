@@ -1,0 +1,111 @@
+package io.stretchc.recovery.repair.defects;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.repair.Defect;
+import io.stretchc.recovery.repair.Detector;
+import io.stretchc.recovery.repair.Repair;
+import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.steps.RepairAction.RescaleConsumers;
+import io.stretchc.recovery.steps.Step;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A consumer has a reachable quorum but no leader, or lacks current replicas, until it gets a new Raft group. The peers of
+ * a consumer that has moved count the former peers again if all of them are killed soon after the move (2.14.10). And if a
+ * deleted consumer returns, a replica that has kept the former Raft log ignores its leader (2.12.15).
+ */
+public final class StuckConsumerGroup extends Defect {
+    static final Duration DELAY = Duration.ofSeconds(30);
+
+    StuckConsumerGroup() {
+        super("rescale_consumer", Treatments.RESCALE, DELAY);
+    }
+
+    @Override
+    public boolean appliesTo(Plan plan, Step step) {
+        return Scopes.isWait(plan, step);
+    }
+
+    @Override
+    public Detector watch(RepairSite site) {
+        return new Watch(site);
+    }
+
+    /**
+     * Returns whether a replica of the consumer is behind, although neither a move, nor a server, nor a replica of the
+     * stream can be the reason.
+     */
+    public static boolean lagsOnSettledStream(ConsumerState consumer, StreamState stream, ClusterSnapshot snapshot) {
+        Predicate<Member> isReachable = peer -> Groups.isReachable(peer, snapshot);
+        return consumer.isCatchingUp(isReachable)
+                && consumer.members().stream().allMatch(peer -> peer.name() != null && stream.hasMember(peer.name()))
+                && stream.live().leader() != null
+                && stream.members().size() == stream.config().replicas()
+                && stream.members().stream().allMatch(isReachable.and(Member::keepsUp));
+    }
+
+    private static Optional<String> findSymptom(ConsumerState consumer, StreamState stream, ClusterSnapshot snapshot) {
+        if (consumer.isLeaderless(peer -> Groups.isReachable(peer, snapshot))) {
+            return Optional.of("a consumer has a quorum, but no leader");
+        }
+        if (canGetMissingReplica(consumer, stream)) {
+            return Optional.of("a consumer lacks a replica");
+        }
+        return lagsOnSettledStream(consumer, stream, snapshot)
+                ? Optional.of("a consumer has a replica that stays behind")
+                : Optional.empty();
+    }
+
+    /**
+     * On a work queue or an interest stream, the repair of {@link ConsumerBlockedMove} scales the stream instead.
+     *
+     * <p>A moving stream has its old and its new peers, and its consumers drop the old ones first. Scaling such a consumer
+     * up again can give it a lost server as a peer, and then it has no quorum (2.10.27).
+     */
+    private static boolean canGetMissingReplica(ConsumerState consumer, StreamState stream) {
+        int lastingPeers = Math.min(stream.members().size(), stream.config().replicas());
+        return stream.config().hasLimitsRetention() && consumer.isUnderReplicated(lastingPeers);
+    }
+
+    private static final class Watch implements Detector {
+        private final RepairSite site;
+
+        /** Those that were stuck in every snapshot since the delay began. Among new consumers, some always have an election. */
+        private Set<String> suspects = Set.of();
+
+        Watch(RepairSite site) {
+            this.site = site;
+        }
+
+        @Override
+        public List<Repair> detect(ClusterSnapshot snapshot) {
+            var symptoms = new LinkedHashMap<String, String>();
+            site.stream()
+                    .in(snapshot)
+                    .ifPresent(state -> state.consumers().stream()
+                            .filter(consumer -> suspects.isEmpty() || suspects.contains(consumer.name()))
+                            .forEach(consumer -> findSymptom(consumer, state, snapshot)
+                                    .ifPresent(symptom -> symptoms.put(consumer.name(), symptom))));
+            suspects = symptoms.keySet();
+            String cause = symptoms.values().stream().distinct().collect(Collectors.joining(", and "));
+            return suspects.isEmpty()
+                    ? List.of()
+                    : List.of(Repair.of(cause, new RescaleConsumers(site.stream(), List.copyOf(suspects))));
+        }
+
+        @Override
+        public Optional<Repair> findCompletion(ClusterSnapshot snapshot) {
+            return UnrestoredConsumer.finishScaling(site, site.stream(), snapshot);
+        }
+    }
+}
