@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param account null if no consumer may be created
  */
-record SubjectListing(MessageReader reader, @Nullable JetStreamClient account) {
+public record SubjectListing(MessageReader reader, @Nullable JetStreamClient account) {
     private static final Logger LOG = LoggerFactory.getLogger(SubjectListing.class);
 
     /** How many streams are expected to share the connection. */
@@ -28,7 +28,7 @@ record SubjectListing(MessageReader reader, @Nullable JetStreamClient account) {
      *
      * @param last at most the sequence of the last message
      */
-    void forEach(long first, long last, ObjLongConsumer<String> action) throws QueryFault {
+    public void forEach(long first, long last, ObjLongConsumer<String> action) throws QueryFault {
         long next = account == null ? first : scan(account, first, last, action);
         for (StoredMessage message : reader.readAll(">", next, last)) {
             action.accept(message.subject(), message.sequence());

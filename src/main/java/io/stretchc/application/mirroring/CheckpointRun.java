@@ -1,5 +1,9 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.recovery.mirroring.Deletions;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.MirroredFile;
@@ -28,9 +32,14 @@ import java.util.stream.Stream;
 /** Runs {@code stretchc checkpoint}: copies the consumers, deletions and stream settings of the primary to the standby. */
 public record CheckpointRun(Console console, Connection connection, MirroredFile file) {
 
-    /** Takes one checkpoint, and returns a sentence about the result. */
-    public String run() throws ApplyFailure, QueryFault, RecorderFault {
+    /**
+     * Takes one checkpoint, and returns a sentence about the result.
+     *
+     * @param confirmedDeleted as {@code ACCOUNT/STREAM}, the streams whose mirrors lose what their origins may have lost
+     */
+    public String run(List<String> confirmedDeleted) throws ApplyFailure, QueryFault, RecorderFault {
         MirroredTopology topology = file.topology();
+        List<StreamId> confirmed = confirmedDeleted.stream().map(this::requireMirrored).toList();
         try (var connections = new SiteConnections(console, connection, topology, "")) {
             connections.setLocking(SiteConnections.Locking.GIVE_WAY);
             MirroredState state = connections.observe(topology.sites());
@@ -45,6 +54,11 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
             SiteRoles roles = requireSettledRoles(state);
             SiteName standby = topology.otherSite(roles.primary());
             if (connections.cluster(standby).otherRun().isPresent()) {
+                if (!confirmed.isEmpty()) {
+                    throw ApplyFailure.refused(
+                            ApplyFailure.Reason.UNMIRRORED_MESSAGES,
+                            "no messages were removed: an apply is running\n\nRun this command again when it has ended.");
+                }
                 return "Skipped: an apply is running, and takes a checkpoint itself.";
             }
             var stage =
@@ -59,6 +73,9 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
                     List.of(),
                     List.of(stage));
             var sites = new LiveSites(console, connection, file, connections, LiveSites.Writes.WITHOUT_PLAN);
+            if (!confirmed.isEmpty()) {
+                Deletions.copyConfirmed(sites, topology, stage.view(), confirmed);
+            }
             var coordinator = new Coordinator(
                     new Coordinator.Setup(plan, topology, sites, entry -> {}, console.clock(), line -> {}),
                     new Progress());
@@ -73,6 +90,18 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
             return Messages.format(
                     "Saved the consumer positions and deletions of site `%s` in site `%s`.", roles.primary(), standby);
         }
+    }
+
+    private StreamId requireMirrored(String path) {
+        return file.topology().source().streams().stream()
+                .filter(StreamSpec::isMirrored)
+                .map(StreamId::of)
+                .filter(stream -> stream.path().equals(path))
+                .findFirst()
+                .orElseThrow(() -> new CommandExitException(ExitCode.USAGE, Messages.format("""
+                        `--confirm-deleted` names `%s`, which is no mirrored stream of the topology
+
+                        Name the stream as ACCOUNT/STREAM, as `stretchc status` does.""", path)));
     }
 
     private SiteRoles requireSettledRoles(MirroredState state) throws ApplyFailure {

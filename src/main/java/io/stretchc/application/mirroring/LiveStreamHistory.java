@@ -1,5 +1,8 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.platform.text.Messages;
+import io.stretchc.nats.SubjectListing;
+import java.util.function.ObjLongConsumer;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
@@ -37,6 +40,9 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
 
     /** A mirror that copies a whole stream can advance for hours, and must not hold up a checkpoint for that long. */
     private static final int MAX_POLLS = 400;
+
+    /** Without a consumer, each message takes a request. */
+    private static final int MAX_SINGLE_READS = 10_000;
 
     /** Provides the connection to an account in a site. */
     interface AccountConnections {
@@ -97,6 +103,26 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     @Override
     public Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault {
         return new UnreferencedChunks(reader(site, store), new StreamName(store.name()).bucketName()).list();
+    }
+
+    @Override
+    public void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)
+            throws QueryFault {
+        long end = Math.min(last, findLast(site, stream).map(StoredMessage::sequence).orElse(0L));
+        JetStreamClient client = connections.findClient(site, stream.account());
+        if (client == null && end - first > MAX_SINGLE_READS) {
+            throw QueryFault.lost(Messages.format(
+                    "stream `%s` has too many messages to compare after a restart. Run `checkpoint`, which does that",
+                    stream));
+        }
+        if (first <= end) {
+            new SubjectListing(reader(site, stream), client).forEach(first, end, action);
+        }
+    }
+
+    @Override
+    public long readSize(SiteName site, StreamId stream, long sequence) throws QueryFault {
+        return reader(site, stream).readSize(sequence);
     }
 
     @Override

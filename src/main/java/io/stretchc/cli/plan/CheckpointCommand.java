@@ -1,5 +1,7 @@
 package io.stretchc.cli.plan;
 
+import io.stretchc.application.session.CommandExitException;
+import java.util.List;
 import io.stretchc.application.mirroring.CheckpointRun;
 import io.stretchc.application.mirroring.FollowedTopology;
 import io.stretchc.application.session.Connection;
@@ -46,16 +48,29 @@ public final class CheckpointCommand extends AbstractCommand {
                     + " topology file. Prints only changes.")
     private @Nullable Integer intervalSeconds;
 
+    @Option(
+            names = "--confirm-deleted",
+            paramLabel = "ACCOUNT/STREAM",
+            description = "Also remove from this mirror the messages that its origin may have lost. They have no other"
+                    + " copy. Repeatable.")
+    private List<String> confirmedDeleted = List.of();
+
     @Mixin
     private final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     @Override
     protected ExitCode run(Console console) throws StretchcException {
         OptionChecks.requireInRange("--every", intervalSeconds, 1, 86_400);
+        if (intervalSeconds != null && !confirmedDeleted.isEmpty()) {
+            throw new CommandExitException(ExitCode.USAGE, """
+                    `--confirm-deleted` cannot be used with `--every`
+
+                    That would also remove what the primary loses later. Run it once, without `--every`.""");
+        }
         MirroredFile mirrored = connectionOptions.readMirrored(console, topologyFile, "a checkpoint");
         Connection connection = connectionOptions.connection();
         if (intervalSeconds == null) {
-            console.say(new CheckpointRun(console, connection, mirrored).run());
+            console.say(new CheckpointRun(console, connection, mirrored).run(confirmedDeleted));
             return ExitCode.OK;
         }
         var topology = new FollowedTopology(console, mirrored);
@@ -77,7 +92,7 @@ public final class CheckpointCommand extends AbstractCommand {
 
     private static String runOrDescribeFailure(CheckpointRun run) {
         try {
-            return run.run();
+            return run.run(List.of());
         } catch (StretchcException e) {
             return "Error: " + Messages.toOneLine(e.getMessage());
         }

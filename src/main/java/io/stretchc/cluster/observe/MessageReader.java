@@ -32,6 +32,9 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
 
     private static final int PARALLEL_REQUESTS = 16;
 
+    /** The lengths, the sequence, the time and the checksum of a stored message. */
+    private static final int RECORD_OVERHEAD = 30;
+
     /** Returns the response to STREAM.INFO. */
     public JsonNode readInfo() throws QueryFault {
         return requireSuccess(ask("INFO", JsonNodeFactory.instance.objectNode()));
@@ -89,6 +92,21 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
         }
         String data = requireSuccess(reply).path("message").path("data").asText();
         return Optional.of(new String(Base64.getMimeDecoder().decode(data), StandardCharsets.UTF_8));
+    }
+
+    /** Returns how much a message counts towards {@code max_bytes} in a file; 0 if it is gone. */
+    public long readSize(long sequence) throws QueryFault {
+        ClusterQuery.Reply reply = ask("MSG.GET", JsonNodeFactory.instance.objectNode().put("seq", sequence));
+        if (reply.hasError(ErrorCode.NO_MESSAGE_FOUND)) {
+            return 0;
+        }
+        JsonNode message = requireSuccess(reply).path("message");
+        Base64.Decoder decoder = Base64.getMimeDecoder();
+        long headers = decoder.decode(message.path("hdrs").asText()).length;
+        return RECORD_OVERHEAD
+                + message.path("subject").asText().getBytes(StandardCharsets.UTF_8).length
+                + (headers == 0 ? 0 : Integer.BYTES + headers)
+                + decoder.decode(message.path("data").asText()).length;
     }
 
     /** Returns false if a message has no {@code Nats-Msg-Id}. One that can no longer be read may have had one. */

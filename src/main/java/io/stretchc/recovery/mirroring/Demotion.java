@@ -1,5 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
@@ -307,6 +310,7 @@ final class Demotion {
             requireCompleteLeader(context.site(), id);
             requireCompleteLeader(context.otherSite(), id);
             if (saving.isSaved(context.site(), former, names.findExisting(id))) {
+                requireNoLastCopy(former);
                 return true;
             }
             if (plan.stages().stream().noneMatch(this::savesTails)) {
@@ -314,6 +318,36 @@ final class Demotion {
             }
             saving.addNextChange(context, names, former, declarationOf(former, declarations), tailChanges);
             return false;
+        }
+
+        /** A stream that becomes the mirror keeps what the primary may have lost, and a checkpoint reports that. */
+        private void requireNoLastCopy(FormerOrigin former) throws ApplyFailure, QueryFault {
+            if (former.keepsMessages()) {
+                return;
+            }
+            StreamId id = former.stream().id();
+            SiteName primary = context.otherSite();
+            SiteStream successor = context.state().find(primary, id).orElseThrow();
+            long lastMirrored = former.firstUnmirrored().orElse(former.stream().stored().lastSequence() + 1) - 1;
+            SequenceSet lost = new PossibleLosses(
+                            context.state(), primary, successor, context.site(), former.stream(), sites.history())
+                    .findUpTo(lastMirrored);
+            if (!lost.isEmpty()) {
+                var commands = new CliCommands(
+                        context.topology().resolve(SiteView.ofServers(context.site())).backbone());
+                throw ApplyFailure.refused(
+                        ApplyFailure.Reason.UNMIRRORED_MESSAGES,
+                        """
+                        stream `%s` was not replaced with a mirror: it may have the last copy of %s
+
+                        The primary `%s` lacks them, and nothing shows that clients deleted them there. If they are needed, \
+                        back up the stream with `%s`. Delete it with `%s`, then run this command again to resume.""",
+                        id,
+                        PossibleLosses.describe(lost),
+                        primary,
+                        commands.backUpStream(id, "backup-" + id.name()),
+                        commands.forStream(id, "rm"));
+            }
         }
 
         /**

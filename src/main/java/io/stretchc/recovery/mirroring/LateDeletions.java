@@ -47,18 +47,22 @@ record LateDeletions(Sites sites, StageContext context) {
                     "stream `%s` has lost messages there, which cannot be told from deletions", former.id()));
         }
         SequenceSet stored = history.readSequences(primary, former.id()).stored();
-        SequenceSet deleted =
-                stored.upTo(fork.get().sequence()).minus(left.stored()).minus(left.lost());
+        SequenceSet absent = stored.upTo(fork.get().sequence()).minus(left.stored());
         if (new MissingMessages(primary, successor, context.site(), former, history)
-                .findLasting(deleted, left.time())
+                .findLasting(absent, left.time())
                 .isEmpty()) {
             return Optional.empty();
         }
         Optional<MirrorObstacle> damage = MirrorObstacle.ofReplicas(context.site(), former);
-        if (damage.isEmpty()) {
-            remove(former.id(), deleted, stored);
+        if (damage.isPresent()) {
+            return damage.map(MirrorObstacle::describe);
         }
-        return damage.map(MirrorObstacle::describe);
+        SequenceSet kept = new PossibleLosses(context.state(), context.site(), former, primary, successor, history)
+                .among(absent, left);
+        if (!kept.equals(absent)) {
+            remove(former.id(), absent.minus(kept), stored);
+        }
+        return MirrorObstacle.ofPossibleLosses(former.id(), kept).map(MirrorObstacle::describe);
     }
 
     private void remove(StreamId id, SequenceSet deleted, SequenceSet stored) throws QueryFault {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StreamEnds;
@@ -174,8 +175,20 @@ record MirrorComparison(
         MirrorLag lag = endAlike(id)
                 ? new MirrorLag(0, null, /* hasDiverged= */ false)
                 : MirrorLag.compare(roles.primary(), origin, standby, mirror, history);
-        if (lag.hasDiverged()) {
+        var losses = new PossibleLosses(state, roles.primary(), origin, standby, mirror, history);
+        if (lag.hasDiverged() || losses.findReusedSequence().isPresent()) {
             return diverged(id, "was recreated or has lost messages", problems);
+        }
+        SequenceSet lost = mayHaveLostMessages(origin, mirror) ? losses.findAll() : SequenceSet.EMPTY;
+        if (!lost.isEmpty()) {
+            problems.add(new MirroringProblem(
+                    Kind.DIVERGED,
+                    id,
+                    lost.size(),
+                    Messages.format(
+                            "The mirror in site `%s` may have the last copy of %s: the primary lacks them, and nothing shows that clients deleted them.",
+                            standby, PossibleLosses.describe(lost))));
+            return MirrorStatus.withoutLag(id, State.DIVERGED);
         }
         Optional<StoredMessage> missing =
                 new MissingMessages(roles.primary(), origin, standby, mirror, history).findEvident(state.time());
@@ -211,6 +224,17 @@ record MirrorComparison(
                             "The mirror lacks messages that are older than %s s.", NORMAL_LAG_LIMIT.toSeconds())));
         }
         return new MirrorStatus(id, result, lag.missing(), oldest);
+    }
+
+    /** The health checks of the primary report a leader that lacks what its followers have. */
+    private boolean mayHaveLostMessages(SiteStream origin, SiteStream mirror) {
+        boolean isLeaderIncomplete = state.find(roles.primary(), origin.id())
+                .filter(SiteStream::hasIncompleteLeader)
+                .isPresent();
+        SiteStream.Contents original = origin.stored();
+        SiteStream.Contents copied = mirror.stored();
+        return !isLeaderIncomplete
+                && (copied.startSequence() < original.startSequence() || copied.countGaps() < original.countGaps());
     }
 
     /** While messages reach their {@code max_age}, each site removes them at a slightly different moment. */

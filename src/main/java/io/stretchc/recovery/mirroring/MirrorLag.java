@@ -38,12 +38,18 @@ public record MirrorLag(long missing, @Nullable Instant oldestMissing, boolean h
                 : history.findNext(originSite, origin.id(), copied + 1).filter(message -> message.sequence() <= end);
     }
 
+    /** Returns whether the origin has lost its last sequences. It may just have been observed first. */
+    static boolean isAhead(SiteName originSite, SiteStream origin, SiteStream mirror, StreamHistory history)
+            throws QueryFault {
+        long copied = mirror.stored().lastSequence();
+        return copied > origin.stored().lastSequence() && copied > history.readLastSequence(originSite, origin.id());
+    }
+
     /** A mirror keeps the time of each message, so that identifies it. */
     static boolean hasDiverged(
             SiteName originSite, SiteStream origin, SiteName mirrorSite, SiteStream mirror, StreamHistory history)
             throws QueryFault {
-        long copied = mirror.stored().lastSequence();
-        if (copied > origin.stored().lastSequence() && copied > history.readLastSequence(originSite, origin.id())) {
+        if (isAhead(originSite, origin, mirror, history)) {
             return true;
         }
         StoredMessage last = history.findLast(mirrorSite, mirror.id()).orElse(null);

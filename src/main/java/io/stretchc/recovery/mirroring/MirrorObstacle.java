@@ -1,5 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
@@ -11,7 +14,7 @@ import java.util.Optional;
 /**
  * Why a mirror is not known to have exactly the messages of its origin.
  *
- * @param detail a sequence, a site or a failure, as the kind needs it
+ * @param detail sequences, a site or a failure, as the kind needs it
  */
 record MirrorObstacle(StreamId stream, Kind kind, String detail) {
     enum Kind {
@@ -22,6 +25,7 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         FOLLOWER_DAMAGED,
         LEADER_DAMAGED,
         RECREATED,
+        ORIGIN_MAY_HAVE_LOST,
         NOT_REMOVED,
         LACKS_MESSAGE
     }
@@ -32,6 +36,16 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
 
     static MirrorObstacle ofMissing(StreamId stream, StoredMessage message) {
         return new MirrorObstacle(stream, Kind.LACKS_MESSAGE, Long.toString(message.sequence()));
+    }
+
+    static MirrorObstacle ofFault(StreamId stream, QueryFault fault) {
+        return new MirrorObstacle(stream, Kind.REQUEST_FAILED, Messages.toOneLine(fault.getMessage()));
+    }
+
+    static Optional<MirrorObstacle> ofPossibleLosses(StreamId stream, SequenceSet messages) {
+        return messages.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new MirrorObstacle(stream, Kind.ORIGIN_MAY_HAVE_LOST, PossibleLosses.describe(messages)));
     }
 
     /** What a leader reports is evidence only if its followers agree. Both streams need a leader. */
@@ -57,15 +71,17 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
     boolean isTemporary() {
         return switch (kind) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED, NOT_REMOVED -> true;
-            case FOLLOWER_DAMAGED, LEADER_DAMAGED, RECREATED, LACKS_MESSAGE -> false;
+            case FOLLOWER_DAMAGED, LEADER_DAMAGED, RECREATED, ORIGIN_MAY_HAVE_LOST, LACKS_MESSAGE -> false;
         };
     }
 
     /** Returns what it means for a failover, as a clause. */
     String describeImpact() {
-        return kind == Kind.LACKS_MESSAGE
-                ? "A failover would lose messages"
-                : "A failover could bring deleted messages back";
+        return switch (kind) {
+            case LACKS_MESSAGE -> "A failover would lose messages";
+            case RECREATED, ORIGIN_MAY_HAVE_LOST -> "The standby may have the last copy of messages";
+            default -> "A failover could bring deleted messages back";
+        };
     }
 
     /** Returns the cause, as a clause. */
@@ -80,8 +96,10 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
             case FOLLOWER_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);
             case RECREATED ->
                 Messages.format(
-                        "the mirror of `%s` has messages that its origin never had, as after the origin was recreated",
+                        "the mirror of `%s` has messages that its origin lacks: the origin was recreated, or has lost its newest messages",
                         stream);
+            case ORIGIN_MAY_HAVE_LOST ->
+                Messages.format("the origin of `%s` lacks %s, which it may have lost", stream, detail);
             case NOT_REMOVED -> Messages.format("the mirror of `%s` has not removed message %s", stream, detail);
             case LACKS_MESSAGE ->
                 Messages.format("the mirror of `%s` lacks message %s, and will not fetch it again", stream, detail);
@@ -96,6 +114,14 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED ->
                 "`stretchc status` shows the state of the sites.";
             case FOLLOWER_DAMAGED, LEADER_DAMAGED -> "Run `plan`, which repairs the replica.";
+            case ORIGIN_MAY_HAVE_LOST ->
+                Messages.format("""
+                        Nothing shows that clients deleted them, so the mirror keeps them. If they are needed, back up the mirror with `%s`, or stop the \
+                        primary's servers and fail over with `--lost %s`. To remove them from the mirror, run `checkpoint` \
+                        with `--confirm-deleted %s`.""",
+                        commands.backUpStream(stream, "backup-" + stream.name()),
+                        mirrors.otherSite(),
+                        DisplayedArgument.quote(stream.path()));
             case RECREATED, NOT_REMOVED, LACKS_MESSAGE ->
                 Messages.format(
                         "Back up what you need of the mirror, and delete it with `%s`. Then run `plan`, which copies the stream again.",

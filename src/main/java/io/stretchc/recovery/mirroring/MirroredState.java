@@ -29,6 +29,10 @@ public record MirroredState(
         return site(site).flatMap(state -> state.find(stream));
     }
 
+    ReplicaProcesses processesOf(SiteName site, StreamId stream) {
+        return site(site).map(state -> state.processes().get(stream)).orElse(ReplicaProcesses.NONE);
+    }
+
     /** Returns the newest roles that a reachable site has recorded. An unreachable site may have newer ones. */
     public Optional<SiteRoles> roles() {
         return sites.values().stream().flatMap(site -> site.roles().stream()).max(BY_AGE);

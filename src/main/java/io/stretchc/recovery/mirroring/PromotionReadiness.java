@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.observe.QueryFault;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +44,13 @@ record PromotionReadiness(StageContext context, StreamHistory history) {
     }
 
     private Optional<MirrorObstacle> compareSequences(StageContext.Pair pair) throws QueryFault {
-        return new MirrorLineage(context, history).isContinuous(pair)
-                ? findMissing(pair)
-                : Optional.of(MirrorObstacle.of(pair.origin().id(), MirrorObstacle.Kind.RECREATED));
+        StreamId id = pair.origin().id();
+        PossibleLosses losses = PossibleLosses.of(context, pair, history);
+        if (!new MirrorLineage(context, history).isContinuous(pair) || losses.findReusedSequence().isPresent()) {
+            return Optional.of(MirrorObstacle.of(id, MirrorObstacle.Kind.RECREATED));
+        }
+        Optional<MirrorObstacle> lost = MirrorObstacle.ofPossibleLosses(id, losses.findAll());
+        return lost.isPresent() ? lost : findMissing(pair);
     }
 
     private Optional<MirrorObstacle> findMissing(StageContext.Pair pair) throws QueryFault {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.function.ObjLongConsumer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -84,6 +85,10 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
         return OptionalInt.empty();
     }
 
+    Map<StreamId, ReplicaProcesses> describeProcesses(SiteName site) {
+        return Map.of();
+    }
+
     /** Returns whether mirrors reach the other site. */
     boolean isLinked() {
         return running.size() == 2;
@@ -108,6 +113,7 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                                 streams,
                                 CheckResult.YES,
                                 identities,
+ describeProcesses(site),
                                 countRespondingServers(site)));
             } else {
                 unreachable.put(site, "");
@@ -217,6 +223,16 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     @Override
     public Set<String> listUnreferencedChunks(SiteName site, StreamId store) {
         return Set.of();
+    }
+
+    @Override
+    public void listSubjects(SiteName site, StreamId id, long first, long last, ObjLongConsumer<String> action) {
+        get(site, id).messages.subMap(first, true, last, true).keySet().forEach(sequence -> action.accept("", sequence));
+    }
+
+    @Override
+    public long readSize(SiteName site, StreamId stream, long sequence) {
+        return 1;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.time.Instant;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param evidence yes if these are all its streams and consumers, and otherwise why some may be missing
  * @param identities of the streams of which a replica is reachable
+ * @param processes of the same streams
  * @param respondingServers how many of its servers have responded; empty if no server is simulated
  */
 public record SiteState(
@@ -30,10 +32,11 @@ public record SiteState(
         SortedMap<StreamId, SiteStream> streams,
         CheckResult evidence,
         Map<StreamId, AssetIdentity> identities,
+        Map<StreamId, ReplicaProcesses> processes,
         OptionalInt respondingServers) {
     /** Creates the state of a site from which no reply is missing. */
     public SiteState(SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams) {
-        this(site, hasMetaLeader, streams, CheckResult.YES, Map.of(), OptionalInt.empty());
+        this(site, hasMetaLeader, streams, CheckResult.YES, Map.of(), Map.of(), OptionalInt.empty());
     }
 
     public static SiteState of(SiteName site, ClusterSnapshot snapshot) {
@@ -49,12 +52,17 @@ public record SiteState(
         snapshot.streams()
                 .forEach(stream ->
                         AssetIdentity.of(stream).ifPresent(found -> identities.put(StreamId.of(stream), found)));
+        Instant lastStart = ReplicaProcesses.findLastStart(snapshot);
+        var processes = new HashMap<StreamId, ReplicaProcesses>();
+        snapshot.streams()
+                .forEach(stream -> processes.put(StreamId.of(stream), ReplicaProcesses.of(snapshot, stream, lastStart)));
         return new SiteState(
                 site,
                 hasMetaLeader,
                 streams,
                 evidence,
                 identities,
+                processes,
                 OptionalInt.of(snapshot.ownClusterServers().size()));
     }
 

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.function.ObjLongConsumer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
@@ -29,6 +30,13 @@ public interface StreamHistory {
 
     /** Returns the subjects of the chunks that belong to no object. It takes longer the more objects the store has. */
     Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault;
+
+    /** Passes the subjects and sequences of the messages in a range to an action, in order. */
+    void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)
+            throws QueryFault;
+
+    /** Returns how much a message counts towards {@code max_bytes} in a file; 0 if it is gone. */
+    long readSize(SiteName site, StreamId stream, long sequence) throws QueryFault;
 
     /** Returns when a stream was created, by the clock of its site. */
     Instant readCreationTime(SiteName site, StreamId stream) throws QueryFault;

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.compiler.mirroring.MirroredTopology;
@@ -54,6 +55,12 @@ public class ModelSites extends SimulatedSites {
 
     /** When ORDERS was created, for each site in which that matters. */
     final Map<SiteName, Instant> creationTimes = new TreeMap<>();
+
+    /** When the servers of a site last restarted, as far as a test says so. */
+    private final Map<SiteName, Instant> restarts = new TreeMap<>();
+
+    /** The messages of ORDERS that the servers of east report as lost. */
+    SequenceSet reportedLost = SequenceSet.EMPTY;
 
     /** Whether a request to remove messages succeeds without an effect. */
     boolean ignoresRemovals;
@@ -184,6 +191,14 @@ public class ModelSites extends SimulatedSites {
         rules.noteSplitStreams();
     }
 
+    /** Restarts all servers of a site, whose stores then lack these messages of ORDERS. */
+    void restart(SiteName site, long... lost) {
+        pause(Duration.ofMillis(1));
+        restarts.put(site, now());
+        reportedLost = SequenceSet.EMPTY;
+        LongStream.of(lost).forEach(get(site, ORDERS).messages::remove);
+    }
+
     /** Takes the last sequences of a stream, which it then uses again, as after a power failure. */
     void rollBack(SiteName site, StreamId id, int sequences) {
         SimulatedStream stream = Objects.requireNonNull(stored(site).get(id));
@@ -216,6 +231,19 @@ public class ModelSites extends SimulatedSites {
     @Override
     OptionalInt countRespondingServers(SiteName site) {
         return respondingServers;
+    }
+
+    @Override
+    Map<StreamId, ReplicaProcesses> describeProcesses(SiteName site) {
+        Optional<Instant> restart = Optional.ofNullable(restarts.get(site));
+        return Map.of(ORDERS, new ReplicaProcesses(Set.of("1 " + restart, "2 " + restart), restart));
+    }
+
+    @Override
+    public StoredSequences readSequences(SiteName site, StreamId id) {
+        StoredSequences listed = super.readSequences(site, id);
+        SequenceSet lost = site.equals(EAST) && id.equals(ORDERS) ? reportedLost : SequenceSet.EMPTY;
+        return new StoredSequences(listed.stored(), lost, listed.lastSequence(), listed.time());
     }
 
     @Override

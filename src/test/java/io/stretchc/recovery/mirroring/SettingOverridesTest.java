@@ -128,7 +128,7 @@ class SettingOverridesTest {
 
         operator.saveCheckpoint();
 
-        assertThat(operator.sites.listRecords(WEST, "APP", ">")).isEmpty();
+        assertThat(operator.sites.listRecords(WEST, "APP", "settings.*")).isEmpty();
     }
 
     @Test
@@ -170,12 +170,12 @@ class SettingOverridesTest {
         });
         startApplication(operator, ORDERS, config -> config.put("compression", "s2"));
         operator.saveCheckpoint();
-        assertThat(operator.sites.listRecords(WEST, "APP", ">")).containsExactly("settings.ORDERS");
+        assertThat(operator.sites.listRecords(WEST, "APP", "settings.*")).containsExactly("settings.ORDERS");
 
         plain.startIn(EAST);
         operator.saveCheckpoint();
 
-        assertThat(operator.sites.listRecords(WEST, "APP", ">")).isEmpty();
+        assertThat(operator.sites.listRecords(WEST, "APP", "settings.*")).isEmpty();
     }
 
     @Test

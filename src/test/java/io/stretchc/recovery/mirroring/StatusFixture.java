@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.function.ObjLongConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -311,6 +312,19 @@ public final class StatusFixture implements StreamHistory {
     @Override
     public Set<String> listUnreferencedChunks(SiteName site, StreamId store) {
         return Set.of();
+    }
+
+    @Override
+    public void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)
+            throws QueryFault {
+        read(site, stream)
+                .filter(message -> message.sequence() >= first && message.sequence() <= last)
+                .forEach(message -> action.accept(message.subject(), message.sequence()));
+    }
+
+    @Override
+    public long readSize(SiteName site, StreamId stream, long sequence) {
+        return 1;
     }
 
     @Override

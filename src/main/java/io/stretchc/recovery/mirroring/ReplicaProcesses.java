@@ -1,0 +1,53 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server processes that have the reachable replicas of a stream.
+ *
+ * @param ids the start of each server ID, which is new at each start
+ * @param lastRestart when a server of the site last started; empty if the stream is younger
+ */
+public record ReplicaProcesses(Set<String> ids, Optional<Instant> lastRestart) {
+    static final ReplicaProcesses NONE = new ReplicaProcesses(Set.of(), Optional.empty());
+
+    /** So many random characters are unique, and keep the records of thousands of streams small. */
+    private static final int ID_LENGTH = 16;
+
+    /** A server that has not reported its start may have started after any message was stored. */
+    private static final Instant UNKNOWN_START = Instant.parse("2200-01-01T00:00:00Z");
+
+    static ReplicaProcesses of(ClusterSnapshot snapshot, StreamState stream, Instant lastStart) {
+        Set<String> ids = stream.live().replicas().stream()
+                .flatMap(replica -> snapshot.server(replica.server()).stream())
+                .map(server -> server.live().id())
+                .map(id -> id.substring(0, Math.min(ID_LENGTH, id.length())))
+                .collect(Collectors.toSet());
+        Instant created = stream.live().latestCreation();
+        boolean isYounger = created != null && created.isAfter(lastStart);
+        return new ReplicaProcesses(ids, isYounger ? Optional.empty() : Optional.of(lastStart));
+    }
+
+    /** All servers count, because a replica may have been copied from one that has none any more. */
+    static Instant findLastStart(ClusterSnapshot snapshot) {
+        return snapshot.ownClusterServers().stream()
+                .filter(server -> !server.isGreetingOnly())
+                .map(ServerState::live)
+                .map(live -> parseStart(live.started()))
+                .max(Comparator.naturalOrder())
+                .orElse(UNKNOWN_START);
+    }
+
+    private static Instant parseStart(@Nullable String started) {
+        return started == null ? UNKNOWN_START : OffsetDateTime.parse(started).toInstant();
+    }
+}

@@ -1,0 +1,93 @@
+package io.stretchc.real;
+
+import static io.stretchc.real.MirroredPair.EAST;
+import static io.stretchc.real.MirroredPair.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nats.client.Connection;
+import io.nats.client.api.StreamState;
+import io.stretchc.application.session.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A primary loses messages from its store, and its server does not report that. */
+@Tag("mirrored")
+final class MirroredLossIT {
+    private static final String VERSION = System.getProperty("mirrored.version", "2.15.4");
+    private static final int FIRST_PORT = 25340;
+    private static final int MESSAGES = 80;
+    private static final List<String> WITH_LIMITS = List.of("FULL", "HISTORY", "OBJ_DOCS");
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @Test
+    void mirrorKeepsLostMessagesUntilTheyAreConfirmedAndDropsRemovedOnes() throws Exception {
+        try (var pair = new MirroredPair(home, VERSION, 1, FIRST_PORT, """
+                - { name: LEDGER, account: APP, subjects: [ledger], max_bytes: 100KB }
+                - { name: FULL, account: APP, subjects: [full], max_bytes: 10KB }
+                - { name: HISTORY, account: APP, subjects: [history], max_msgs_per_subject: 2 }
+                - { object: DOCS, account: APP }
+                """)) {
+            pair.deploy();
+            Connection west = pair.connect(WEST);
+            write(pair.connect(EAST), west);
+            pair.kill(EAST);
+            Path blocks = home.resolve("data/east_1/jetstream/APP/streams/LEDGER/msgs");
+            Files.delete(blocks.resolve("1.blk"));
+            Files.deleteIfExists(blocks.resolve("index.db"));
+            pair.boot(EAST);
+            Connection east = pair.connect(EAST);
+            assertThat(stateOf(east, "LEDGER").getMsgCount()).isLessThan(MESSAGES);
+
+            CommandRun first = pair.run("checkpoint");
+            east.jetStreamManagement().deleteMessage("LEDGER", MESSAGES - 1);
+            CommandRun second = pair.run("checkpoint");
+
+            assertThat(List.of(first.code(), second.code())).containsOnly(ExitCode.REFUSED.number());
+            assertThat(stateOf(west, "LEDGER").getMsgCount()).isEqualTo(MESSAGES - 1);
+            for (String stream : WITH_LIMITS) {
+                assertThat(stateOf(west, stream).getMsgCount())
+                        .as("%s after %s", stream, first)
+                        .isEqualTo(stateOf(east, stream).getMsgCount());
+            }
+            assertThat(pair.run("status").out()).contains("CRITICAL", "--confirm-deleted APP/LEDGER");
+
+            CommandRun confirmed = pair.run("checkpoint", "--confirm-deleted", "APP/LEDGER");
+
+            assertThat(confirmed.code()).as("%s", confirmed).isZero();
+            assertThat(stateOf(west, "LEDGER").getMsgCount())
+                    .isEqualTo(stateOf(east, "LEDGER").getMsgCount());
+        }
+    }
+
+    /** The mirrors get each message before a limit removes it from its origin. */
+    private static void write(Connection east, Connection west) throws Exception {
+        for (int i = 0; i < MESSAGES; i++) {
+            east.jetStream().publish("ledger", new byte[1000]);
+        }
+        for (int i = 0; i < 5; i++) {
+            east.jetStream().publish("full", new byte[3000 + i]);
+            east.jetStream().publish("history", new byte[1]);
+            east.objectStore("DOCS").put("report", new byte[] {(byte) i});
+            for (String stream : WITH_LIMITS) {
+                awaitMirror(east, west, stream);
+            }
+        }
+        awaitMirror(east, west, "LEDGER");
+    }
+
+    private static void awaitMirror(Connection east, Connection west, String stream) throws Exception {
+        long end = stateOf(east, stream).getLastSequence();
+        await().until(() -> stateOf(west, stream).getLastSequence() >= end);
+    }
+
+    private static StreamState stateOf(Connection site, String stream) throws Exception {
+        return site.jetStreamManagement().getStreamInfo(stream).getStreamState();
+    }
+}
