@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Connection;
+import io.nats.client.api.ObjectInfo;
+import io.nats.client.api.ObjectMeta;
 import io.nats.client.api.StreamState;
 import io.stretchc.application.session.ExitCode;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A primary loses messages from its store, and its server does not report that. */
+/** A mirror has messages that its origin lacks: lost ones, which must stay, and removed ones, which must not. */
 @Tag("mirrored")
 final class MirroredLossIT {
     private static final String VERSION = System.getProperty("mirrored.version", "2.15.4");
@@ -63,6 +66,30 @@ final class MirroredLossIT {
             assertThat(confirmed.code()).as("%s", confirmed).isZero();
             assertThat(stateOf(west, "LEDGER").getMsgCount())
                     .isEqualTo(stateOf(east, "LEDGER").getMsgCount());
+        }
+    }
+
+    @Test
+    void failoverLeavesARenamedObjectOnlyItsNewName() throws Exception {
+        try (var pair = new MirroredPair(home, VERSION, 1, FIRST_PORT, "- { object: DOCS, account: APP }")) {
+            pair.deploy();
+            Connection east = pair.connect(EAST);
+            Connection west = pair.connect(WEST);
+            east.objectStore("DOCS").put("draft", new byte[] {1});
+            east.objectStore("DOCS").put("other", new byte[] {2});
+            awaitMirror(east, west, "OBJ_DOCS");
+            east.objectStore("DOCS").updateMeta("draft", ObjectMeta.objectName("final"));
+            awaitMirror(east, west, "OBJ_DOCS");
+            pair.kill(EAST);
+
+            pair.failOverFrom(EAST);
+
+            assertThat(west.objectStore("DOCS").getList())
+                    .extracting(ObjectInfo::getObjectName)
+                    .containsExactlyInAnyOrder("final", "other");
+            var content = new ByteArrayOutputStream();
+            west.objectStore("DOCS").get("final", content);
+            assertThat(content.toByteArray()).containsExactly(1);
         }
     }
 

@@ -199,10 +199,27 @@ final class ReplayIT {
         raw(primary(), stream).purge("s.a", 1);
 
         assertThat(prepare(DEFAULTS).preview().count(REPLAYED)).isEqualTo(1);
+        assertThat(prepare(DEFAULTS).countUntraceable()).isZero();
         replay(DEFAULTS);
         request(primary(), "STREAM.PURGE.S", "");
 
         assertThat(prepare(DEFAULTS).preview().count(REPLAYED)).isZero();
+    }
+
+    @Test
+    void theLastMessageOfAKilledReplayIsUntraceableOnceItIsRemoved() throws Exception {
+        createInBoth(LOG);
+        for (String payload : List.of("a", "b", "c")) {
+            publish(former(), "s." + payload, payload);
+        }
+        save(1);
+        assertThat(replayUntilKilled(5)).isTrue();
+        publish(primary(), "s.new", "new");
+        assertThat(prepare(DEFAULTS).countUntraceable()).isZero();
+
+        raw(primary(), stream).purge("s.b", 2);
+
+        assertThat(prepare(DEFAULTS).countUntraceable()).isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -1,11 +1,9 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.recovery.mirroring.Deletions;
-import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.DisplayedArgument;
@@ -13,9 +11,11 @@ import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.mirroring.Coordinator;
+import io.stretchc.recovery.mirroring.Deletions;
 import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.SiteStream;
@@ -39,7 +39,8 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
      */
     public String run(List<String> confirmedDeleted) throws ApplyFailure, QueryFault, RecorderFault {
         MirroredTopology topology = file.topology();
-        List<StreamId> confirmed = confirmedDeleted.stream().map(this::requireMirrored).toList();
+        List<StreamId> confirmed =
+                confirmedDeleted.stream().map(this::requireMirrored).toList();
         try (var connections = new SiteConnections(console, connection, topology, "")) {
             connections.setLocking(SiteConnections.Locking.GIVE_WAY);
             MirroredState state = connections.observe(topology.sites());

@@ -1,12 +1,10 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.platform.text.Messages;
-import io.stretchc.nats.SubjectListing;
-import java.util.function.ObjLongConsumer;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
+import io.stretchc.cluster.observe.ObjectLeftovers;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.UnreferencedChunks;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.compiler.mirroring.ControlBucket;
@@ -15,7 +13,9 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.SequenceListing;
+import io.stretchc.nats.SubjectListing;
 import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.Checkpoint;
 import io.stretchc.recovery.mirroring.StreamHistory;
 import io.stretchc.recovery.steps.StreamId;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads single messages of the live clusters, with the credentials of their accounts. */
@@ -102,13 +103,23 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
 
     @Override
     public Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault {
-        return new UnreferencedChunks(reader(site, store), new StreamName(store.name()).bucketName()).list();
+        return leftoversOf(site, store).listUnreferencedChunks();
+    }
+
+    @Override
+    public SequenceSet listFormerObjectNames(SiteName site, StreamId store) throws QueryFault {
+        return leftoversOf(site, store).listFormerNames();
+    }
+
+    private ObjectLeftovers leftoversOf(SiteName site, StreamId store) throws QueryFault {
+        return new ObjectLeftovers(reader(site, store), new StreamName(store.name()).bucketName());
     }
 
     @Override
     public void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)
             throws QueryFault {
-        long end = Math.min(last, findLast(site, stream).map(StoredMessage::sequence).orElse(0L));
+        long end = Math.min(
+                last, findLast(site, stream).map(StoredMessage::sequence).orElse(0L));
         JetStreamClient client = connections.findClient(site, stream.account());
         if (client == null && end - first > MAX_SINGLE_READS) {
             throw QueryFault.lost(Messages.format(

@@ -39,8 +39,10 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
      * The options of the command.
      *
      * @param streams the streams whose saved messages to replay, or saved streams, as {@code ACCOUNT/STREAM}; empty for all
+     * @param allowsDuplicates whether a saved stream is replayed although the primary may then get a message twice
      */
-    public record Request(List<String> streams, Replay.Choices choices, Mode mode, boolean noLock) {}
+    public record Request(
+            List<String> streams, Replay.Choices choices, Mode mode, boolean noLock, boolean allowsDuplicates) {}
 
     public enum Mode {
         DRY_RUN,
@@ -92,7 +94,11 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
         var replayable = new ArrayList<SavedTail>();
         long toPublish = 0;
         var republishing = new Republishing(advice.state(), advice.primary());
-        for (SavedTail tail : republishing.sortForReplay(select(SavedTail.findAll(advice.state())))) {
+        List<SavedTail> all = SavedTail.findAll(advice.state());
+        List<SavedTail> selected = select(all);
+        List<SavedTail> unselected =
+                all.stream().filter(tail -> !selected.contains(tail)).toList();
+        for (SavedTail tail : republishing.sortForReplay(selected)) {
             Optional<String> obstacle = advice.findObstacle(tail);
             if (tail.state() == SavedTail.ReplayState.COMPLETE) {
                 print(advice.deletionOf(tail));
@@ -100,8 +106,17 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
                 console.printError(Messages.format("cannot replay `%s`\n\n%s", tail.tail(), obstacle.get()));
                 isIncomplete = true;
             } else {
-                ReplayReport preview =
-                        prepare(connections, advice.primary(), tail).preview();
+                Replay replay = prepare(connections, advice.primary(), tail);
+                ReplayReport preview = replay.preview();
+                Optional<String> risk =
+                        findRiskOfDuplicates(replay, preview, republishing.findUnfinishedSender(tail, unselected));
+                if (risk.isPresent()) {
+                    console.printError(Messages.format(
+                            "cannot replay `%s`: messages could arrive twice\n\n%s To accept duplicates, add `--allow-duplicates`.",
+                            tail.tail(), risk.get()));
+                    isIncomplete = true;
+                    continue;
+                }
                 console.print(new TextReplay(tail, preview).describePreview(advice.primary()));
                 toPublish += preview.count(ReplayOutcome.REPLAYED);
                 replayable.add(tail);
@@ -117,6 +132,23 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
         }
         obtainApproval(toPublish, advice.primary());
         return replay(connections, advice, replayable) && !isIncomplete ? ExitCode.OK : ExitCode.DIFFERENT;
+    }
+
+    /** Returns the cause, as sentences. */
+    private Optional<String> findRiskOfDuplicates(Replay replay, ReplayReport preview, Optional<SavedTail> sender) {
+        long toPublish = preview.count(ReplayOutcome.REPLAYED);
+        if (request.allowsDuplicates() || toPublish == 0) {
+            return Optional.empty();
+        }
+        long untraceable = Math.min(toPublish, replay.countUntraceable());
+        if (untraceable > 0) {
+            return Optional.of(Messages.format("""
+                    An interrupted replay may have published the next %s [message|messages], and the primary has removed \
+                    messages since.""", untraceable));
+        }
+        return sender.map(other -> Messages.format(
+                "Stream `%s` republishes its own saved messages to this stream. Replay both: add `--stream %s`.",
+                other.stream(), DisplayedArgument.quote(other.stream().path())));
     }
 
     /** Returns whether a reachable site may have saved streams that were not listed. */
@@ -214,7 +246,7 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
             throw ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, """
                     the replay to %s has not finished
 
-                    The saved streams are kept. Run this command again to resume; it stores no message twice.""", stopped);
+                    The saved streams are kept. Run this command again to resume.""", stopped);
         }
         return isComplete;
     }

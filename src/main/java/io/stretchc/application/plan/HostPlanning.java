@@ -37,7 +37,6 @@ import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
 import io.stretchc.recovery.steps.ShellWord;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a plan from a cluster and its hosts. Unless the operator has chosen a scenario, the first of these applies:
@@ -110,7 +109,7 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         HostDiagnosis diagnosis = hosts.diagnose();
         return fenceRunningLostServers()
                 .or(() -> diagnosis.isNothingRunning() || diagnosis.isDeploymentUnfinished()
-                        ? Optional.of(start(diagnosis.decideStart(findAbsent(answers))))
+                        ? Optional.of(start(decideStart(diagnosis, answers)))
                         : Optional.empty());
     }
 
@@ -119,9 +118,13 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         return diagnosis.isDeploymentUnfinished() ? Optional.of(start(diagnosis.decideStart(null))) : Optional.empty();
     }
 
-    private static @Nullable SiteName findAbsent(Answers answers) {
-        List<String> names = answers.lost().isEmpty() ? answers.away() : answers.lost();
-        return names.isEmpty() ? null : FailureScope.encode(names);
+    private static StartDecision decideStart(HostDiagnosis diagnosis, Answers answers) {
+        if (!answers.lost().isEmpty()) {
+            return diagnosis.decideStart(FailureScope.encode(answers.lost()));
+        }
+        return answers.away().isEmpty()
+                ? diagnosis.decideStart(null)
+                : diagnosis.decideStartUntilReturn(FailureScope.encode(answers.away()));
     }
 
     private Result start(StartDecision decision) {

@@ -1,9 +1,8 @@
 package io.stretchc.cli.plan;
 
-import io.stretchc.application.session.CommandExitException;
-import java.util.List;
 import io.stretchc.application.mirroring.CheckpointRun;
 import io.stretchc.application.mirroring.FollowedTopology;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -15,6 +14,7 @@ import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -51,6 +51,9 @@ public final class ReplayCommand extends AbstractCommand {
     @Option(names = "--include-expired", description = "Also publish messages whose TTL or max_age has passed.")
     private boolean includeExpired;
 
+    @Option(names = "--allow-duplicates", description = "Also replay a stream that may then get some messages twice.")
+    private boolean allowDuplicates;
+
     @Option(names = "--no-lock", description = "Do not take the cluster lock. Two runs at once can store duplicates.")
     private boolean noLock;
 
@@ -60,7 +63,8 @@ public final class ReplayCommand extends AbstractCommand {
     @Override
     protected ExitCode run(Console console) throws StretchcException {
         MirroredFile mirrored = connectionOptions.readMirrored(console, topologyFile, "a replay");
-        var request = new ReplayRun.Request(streams, new Replay.Choices(overwrite, includeExpired), mode(), noLock);
+        var request = new ReplayRun.Request(
+                streams, new Replay.Choices(overwrite, includeExpired), mode(), noLock, allowDuplicates);
         return new ReplayRun(console, connectionOptions.connection(), mirrored, request).run();
     }
 

@@ -96,7 +96,8 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
 
     /** Returns how much a message counts towards {@code max_bytes} in a file; 0 if it is gone. */
     public long readSize(long sequence) throws QueryFault {
-        ClusterQuery.Reply reply = ask("MSG.GET", JsonNodeFactory.instance.objectNode().put("seq", sequence));
+        ClusterQuery.Reply reply =
+                ask("MSG.GET", JsonNodeFactory.instance.objectNode().put("seq", sequence));
         if (reply.hasError(ErrorCode.NO_MESSAGE_FOUND)) {
             return 0;
         }

@@ -46,7 +46,9 @@ final class BothSitesPlanner {
             draft.addSitePlan(SiteView.denyingWrites(standby.site()));
             handover.addCompletion();
             draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(standby.site()));
-            return finishAfterCompletion(draft.tryAddSitePlan(afterCompletion(primary.viewOfOpenStreams())));
+            List<Refusal> refusals = checks.findDeletingDeclarations();
+            return finishAfterCompletion(
+                    refusals.isEmpty() ? draft.tryAddSitePlan(afterCompletion(primary.viewOfOpenStreams())) : refusals);
         }
         if (handover.isUnfinished()) {
             handover.addCompletion();
@@ -60,6 +62,9 @@ final class BothSitesPlanner {
     /** Returns the refusals, after the first of which nothing is added. */
     private List<Refusal> tryAddSitePlans(SiteView standbyView, SiteView primaryView) throws QueryFault {
         List<Refusal> refusals = checks.findEndangeredMirrors();
+        if (refusals.isEmpty() && (isSwitchover() || handover.isUnfinished())) {
+            refusals = checks.findDeletingDeclarations();
+        }
         if (refusals.isEmpty()) {
             refusals = tryAddStandbyPlan(standbyView);
         }
@@ -112,9 +117,13 @@ final class BothSitesPlanner {
         return draft.finish(handover.nameCompletion(), null);
     }
 
-    private MirroredPlanResult finish(MirroredPlan.Operation operation) {
-        boolean isSwitchover = !topology.mirroring().primary().equals(primary.site())
+    private boolean isSwitchover() {
+        return !topology.mirroring().primary().equals(primary.site())
                 && !topology.streamAccounts().isEmpty();
+    }
+
+    private MirroredPlanResult finish(MirroredPlan.Operation operation) {
+        boolean isSwitchover = isSwitchover();
         // A plan that changes anything also checks that the mirrors follow, and saves the consumer positions.
         if (!draft.isEmpty()
                 || !new RoleChanges(standby).createMirrors().actions().isEmpty()

@@ -87,13 +87,15 @@ public final class Deletions {
             try {
                 return compare(pair, losses);
             } catch (QueryFault e) {
-                return Comparison.failed(pair, MirrorObstacle.ofFault(pair.origin().id(), e));
+                return Comparison.failed(
+                        pair, MirrorObstacle.ofFault(pair.origin().id(), e));
             }
         });
         // The sequences may have been listed by a server that has started since the observation.
-        MirroredState later = comparisons.stream().allMatch(found -> found.deleted().isEmpty())
-                ? context.state()
-                : sites.observe(List.of(context.otherSite()));
+        MirroredState later =
+                comparisons.stream().allMatch(found -> found.deleted().isEmpty())
+                        ? context.state()
+                        : sites.observe(List.of(context.otherSite()));
         return history.queryEach(comparisons, found -> complete(found, later)).stream()
                 .flatMap(Optional::stream)
                 .toList();

@@ -1,14 +1,14 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.manual.CliCommands;
-import io.stretchc.compiler.mirroring.SiteView;
-import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
@@ -328,13 +328,15 @@ final class Demotion {
             StreamId id = former.stream().id();
             SiteName primary = context.otherSite();
             SiteStream successor = context.state().find(primary, id).orElseThrow();
-            long lastMirrored = former.firstUnmirrored().orElse(former.stream().stored().lastSequence() + 1) - 1;
+            long lastMirrored =
+                    former.firstUnmirrored().orElse(former.stream().stored().lastSequence() + 1) - 1;
             SequenceSet lost = new PossibleLosses(
                             context.state(), primary, successor, context.site(), former.stream(), sites.history())
                     .findUpTo(lastMirrored);
             if (!lost.isEmpty()) {
-                var commands = new CliCommands(
-                        context.topology().resolve(SiteView.ofServers(context.site())).backbone());
+                var commands = new CliCommands(context.topology()
+                        .resolve(SiteView.ofServers(context.site()))
+                        .backbone());
                 throw ApplyFailure.refused(
                         ApplyFailure.Reason.UNMIRRORED_MESSAGES,
                         """

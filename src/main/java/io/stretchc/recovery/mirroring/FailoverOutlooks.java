@@ -71,6 +71,7 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
         warnOfMirrors(SurplusAtOpening.DISCARDS_OLDEST::isCausedBy, MirroringWarning.LimitsDiscardAtOpening::new);
         warnOfMirrors(SurplusAtOpening.REJECTS_WRITES::isCausedBy, MirroringWarning.LimitsRejectAtOpening::new);
         warnOfMirrors(SurplusAtOpening.FILLS_OBJECT_STORE::isCausedBy, MirroringWarning.UnreferencedChunksPurged::new);
+        warnOfMirrors((declared, mirror) -> mirror.isObjectStore(), MirroringWarning.FormerObjectNamesRemoved::new);
         warnOfMirrors(
                 (declared, mirror) -> mirror.stored().replicas() != ReplicaAgreement.COMPLETE,
                 MirroringWarning.PromotedReplicasDiffer::new);

@@ -1,7 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.Optional;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,10 +9,12 @@ import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,7 +44,8 @@ record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, long re
             MirroredState state, SiteName site, StreamId stream, StreamHistory history) throws QueryFault {
         ReplicaProcesses processes = state.processesOf(site, stream);
         for (SiteName holder : state.sites().keySet()) {
-            if (processes.lastRestart().isEmpty() || read(history, holder, stream).covers(site, processes)) {
+            if (processes.lastRestart().isEmpty()
+                    || read(history, holder, stream).covers(site, processes)) {
                 return Optional.empty();
             }
         }
@@ -74,7 +75,9 @@ record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, long re
     LossRecord withKept(SequenceSet messages) {
         boolean isTooLarge = messages.ranges().size() > MAX_RANGES;
         return new LossRecord(
-                compared, isTooLarge ? SequenceSet.between(messages.first(), messages.last()) : messages, reusedSequence);
+                compared,
+                isTooLarge ? SequenceSet.between(messages.first(), messages.last()) : messages,
+                reusedSequence);
     }
 
     LossRecord withReusedSequence(long sequence) {
@@ -95,8 +98,8 @@ record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, long re
         var compared = new HashMap<SiteName, Set<String>>();
         json.path("compared")
                 .properties()
-                .forEach(site ->
-                        compared.put(new SiteName(site.getKey()), Set.copyOf(JsonText.texts(site.getValue()))));
+                .forEach(
+                        site -> compared.put(new SiteName(site.getKey()), Set.copyOf(JsonText.texts(site.getValue()))));
         List<SequenceSet.Range> ranges = json.path("kept")
                 .valueStream()
                 .map(range -> new SequenceSet.Range(

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.mirroring.SiteRoles;

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.status.DisplayedArgument;
-import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
@@ -115,7 +115,8 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
                 "`stretchc status` shows the state of the sites.";
             case FOLLOWER_DAMAGED, LEADER_DAMAGED -> "Run `plan`, which repairs the replica.";
             case ORIGIN_MAY_HAVE_LOST ->
-                Messages.format("""
+                Messages.format(
+                        """
                         Nothing shows that clients deleted them, so the mirror keeps them. If they are needed, back up the mirror with `%s`, or stop the \
                         primary's servers and fail over with `--lost %s`. To remove them from the mirror, run `checkpoint` \
                         with `--confirm-deleted %s`.""",

@@ -183,13 +183,12 @@ public record MirroringAdvisor(
         StreamId stream = Objects.requireNonNull(problem.stream());
         CliCommands commands = commandsIn(standby);
         if (problem.messages() > 0) {
-            var confirmation =
-                    new Stretchc("checkpoint", List.of("--confirm-deleted", DisplayedArgument.quote(stream.path())), null);
+            var confirmation = new Stretchc(
+                    "checkpoint", List.of("--confirm-deleted", DisplayedArgument.quote(stream.path())), null);
             return runNats(
                     Messages.format("""
                     If the primary has lost these messages of `%s`, a failover brings them back: stop its servers, and plan
-                    with `--lost %s`. Otherwise back up the mirror, and remove them from it with `%s`. To back it up, run:""",
-                            stream, roles.primary(), confirmation.render(arguments)),
+                    with `--lost %s`. Otherwise back up the mirror, and remove them from it with `%s`. To back it up, run:""", stream, roles.primary(), confirmation.render(arguments)),
                     commands.backUpStream(stream, "backup-" + stream.name()));
         }
         return runNats(

@@ -39,7 +39,7 @@ record ObsoleteMessages(SiteStream origin, SiteName copySite, SiteStream copy, S
                         && stored.bytes() + history.readSize(copySite, copy.id(), sequence) > config.maxBytes());
     }
 
-    /** Returns those of these messages that newer ones of their subject displace, or that are chunks of no object. */
+    /** Returns those of these messages that newer ones of their subject displace, or that belong to no object. */
     SequenceSet findSuperseded(SequenceSet absent) throws QueryFault {
         long limit = JsonText.parseOrMissing(origin.config())
                 .path("max_msgs_per_subject")
@@ -47,10 +47,10 @@ record ObsoleteMessages(SiteStream origin, SiteName copySite, SiteStream copy, S
         if (absent.isEmpty() || (limit <= 0 && !origin.isObjectStore())) {
             return SequenceSet.EMPTY;
         }
-        return origin.isObjectStore() ? findUnreferencedChunks(absent) : findDisplaced(absent, limit);
+        return origin.isObjectStore() ? findLeftoversOfObjects(absent) : findDisplaced(absent, limit);
     }
 
-    private SequenceSet findUnreferencedChunks(SequenceSet absent) throws QueryFault {
+    private SequenceSet findLeftoversOfObjects(SequenceSet absent) throws QueryFault {
         Set<String> unreferenced = history.listUnreferencedChunks(copySite, copy.id());
         var chunks = new SequenceSet.Builder();
         history.listSubjects(copySite, copy.id(), absent.first(), absent.last(), (subject, sequence) -> {
@@ -58,7 +58,8 @@ record ObsoleteMessages(SiteStream origin, SiteName copySite, SiteStream copy, S
                 chunks.add(sequence);
             }
         });
-        return absent.intersect(chunks.build());
+        SequenceSet needed = absent.minus(chunks.build()).minus(history.listFormerObjectNames(copySite, copy.id()));
+        return absent.minus(needed);
     }
 
     private SequenceSet findDisplaced(SequenceSet absent, long limit) throws QueryFault {

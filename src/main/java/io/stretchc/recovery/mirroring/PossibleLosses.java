@@ -1,11 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.platform.text.Messages;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.Optional;
@@ -36,7 +36,9 @@ record PossibleLosses(
     static String describe(SequenceSet messages) {
         return messages.size() == 1
                 ? Messages.format("1 message (sequence %s)", messages.first())
-                : Messages.format("%s messages (between sequences %s and %s)", messages.size(), messages.first(), messages.last());
+                : Messages.format(
+                        "%s messages (between sequences %s and %s)",
+                        messages.size(), messages.first(), messages.last());
     }
 
     /** Returns those up to a sequence. It lists the sequences of both streams, unless their counts make that needless. */

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +46,8 @@ record PromotionReadiness(StageContext context, StreamHistory history) {
     private Optional<MirrorObstacle> compareSequences(StageContext.Pair pair) throws QueryFault {
         StreamId id = pair.origin().id();
         PossibleLosses losses = PossibleLosses.of(context, pair, history);
-        if (!new MirrorLineage(context, history).isContinuous(pair) || losses.findReusedSequence().isPresent()) {
+        if (!new MirrorLineage(context, history).isContinuous(pair)
+                || losses.findReusedSequence().isPresent()) {
             return Optional.of(MirrorObstacle.of(id, MirrorObstacle.Kind.RECREATED));
         }
         Optional<MirrorObstacle> lost = MirrorObstacle.ofPossibleLosses(id, losses.findAll());

@@ -18,14 +18,21 @@ import java.util.stream.Stream;
  * @param leftOut ranges with their sequences, as a map from the first sequence to the last
  * @param primarySequence what a run has published since this record has later sequences in the primary
  * @param unmarked the sequence of a message without room for a mark, which a run was about to publish; 0 if there is none
+ * @param isPublishing whether the run went on to publish, and so has been interrupted if this is its last record
  */
 public record ReplayProgress(
-        long through, long leftOutCount, NavigableMap<Long, Long> leftOut, long primarySequence, long unmarked) {
+        long through,
+        long leftOutCount,
+        NavigableMap<Long, Long> leftOut,
+        long primarySequence,
+        long unmarked,
+        boolean isPublishing) {
     private static final String THROUGH_KEY = "stretchc.replay.through";
     private static final String LEFT_OUT_COUNT_KEY = "stretchc.replay.left_out_count";
     private static final String LEFT_OUT_KEY = "stretchc.replay.left_out";
     private static final String PRIMARY_SEQUENCE_KEY = "stretchc.replay.primary_sequence";
     private static final String UNMARKED_KEY = "stretchc.replay.unmarked";
+    private static final String PUBLISHING_KEY = "stretchc.replay.publishing";
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern RANGE = Pattern.compile("(" + NUMBER + ")-(" + NUMBER + ")");
 
@@ -47,7 +54,8 @@ public record ReplayProgress(
                 Long.parseLong(metadata.get(LEFT_OUT_COUNT_KEY)),
                 leftOut,
                 Long.parseLong(metadata.get(PRIMARY_SEQUENCE_KEY)),
-                Long.parseLong(metadata.get(UNMARKED_KEY))));
+                Long.parseLong(metadata.get(UNMARKED_KEY)),
+                Boolean.parseBoolean(metadata.get(PUBLISHING_KEY))));
     }
 
     public SortedMap<String, String> toMetadata() {
@@ -61,6 +69,7 @@ public record ReplayProgress(
                         .collect(Collectors.joining(",")));
         metadata.put(PRIMARY_SEQUENCE_KEY, Long.toString(primarySequence));
         metadata.put(UNMARKED_KEY, Long.toString(unmarked));
+        metadata.put(PUBLISHING_KEY, Boolean.toString(isPublishing));
         return metadata;
     }
 

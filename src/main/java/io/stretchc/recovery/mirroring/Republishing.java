@@ -39,6 +39,13 @@ public record Republishing(MirroredState state, SiteName primary) {
         return tails.stream().anyMatch(other -> feeds(tail, other) || feeds(other, tail));
     }
 
+    /** Returns one of these tails whose replay is unfinished, and would deliver messages to the stream of a tail. */
+    public Optional<SavedTail> findUnfinishedSender(SavedTail tail, List<SavedTail> others) {
+        return others.stream()
+                .filter(other -> other.state() != SavedTail.ReplayState.COMPLETE && feeds(other, tail))
+                .findFirst();
+    }
+
     private List<SavedTail> findSenders(List<SavedTail> tails) {
         var senders = new ArrayList<>(tails);
         senders.removeIf(tail -> findDestination(tail.stream()).isEmpty());

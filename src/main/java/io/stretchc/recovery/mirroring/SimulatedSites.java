@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.function.ObjLongConsumer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -35,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 
 /** Two clusters as far as mirroring concerns them. A mirror catches up whenever the sites are observed. */
@@ -113,7 +113,7 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                                 streams,
                                 CheckResult.YES,
                                 identities,
- describeProcesses(site),
+                                describeProcesses(site),
                                 countRespondingServers(site)));
             } else {
                 unreachable.put(site, "");
@@ -226,8 +226,17 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     }
 
     @Override
+    public SequenceSet listFormerObjectNames(SiteName site, StreamId store) {
+        return SequenceSet.EMPTY;
+    }
+
+    @Override
     public void listSubjects(SiteName site, StreamId id, long first, long last, ObjLongConsumer<String> action) {
-        get(site, id).messages.subMap(first, true, last, true).keySet().forEach(sequence -> action.accept("", sequence));
+        get(site, id)
+                .messages
+                .subMap(first, true, last, true)
+                .keySet()
+                .forEach(sequence -> action.accept("", sequence));
     }
 
     @Override

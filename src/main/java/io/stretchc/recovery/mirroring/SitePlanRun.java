@@ -28,13 +28,19 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
         setup.sites().applySitePlan(stage);
         if (!intact.isEmpty()) {
             MirroredState after = run.observe();
-            history().queryEach(intact.stream().filter(id -> isReplicated(after, id)).toList(), id -> record(after, id));
+            history()
+                    .queryEach(
+                            intact.stream()
+                                    .filter(id -> isReplicated(after, id))
+                                    .toList(),
+                            id -> record(after, id));
         }
     }
 
     private boolean restartsServers() {
         Plan plan = stage.plan();
-        return plan != null && plan.steps().stream().anyMatch(step -> step.action().is(Trait.RESTARTS_SERVER));
+        return plan != null
+                && plan.steps().stream().anyMatch(step -> step.action().is(Trait.RESTARTS_SERVER));
     }
 
     /** This is work of the checkpoint that ends the plan, which also reports the obstacles. */
@@ -42,8 +48,8 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
         SiteName standby = setup.topology().otherSite(stage.site());
         Optional<SiteRoles> roles = state.roles().filter(live -> live.primary().equals(stage.site()));
         boolean hasCheckpoint = setup.plan().stages().stream()
-                .anyMatch(other ->
-                        other.kind() == Stage.Kind.COPY_CONSUMERS && other.site().equals(standby));
+                .anyMatch(other -> other.kind() == Stage.Kind.COPY_CONSUMERS
+                        && other.site().equals(standby));
         if (roles.isPresent() && hasCheckpoint) {
             new Deletions(setup.sites(), new StageContext(setup.topology(), SiteView.of(standby, roles.get()), state))
                     .copy();

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.time.Instant;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
@@ -9,6 +8,7 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.AssetIdentity;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +55,8 @@ public record SiteState(
         Instant lastStart = ReplicaProcesses.findLastStart(snapshot);
         var processes = new HashMap<StreamId, ReplicaProcesses>();
         snapshot.streams()
-                .forEach(stream -> processes.put(StreamId.of(stream), ReplicaProcesses.of(snapshot, stream, lastStart)));
+                .forEach(
+                        stream -> processes.put(StreamId.of(stream), ReplicaProcesses.of(snapshot, stream, lastStart)));
         return new SiteState(
                 site,
                 hasMetaLeader,

@@ -66,7 +66,14 @@ final class StageWork {
                 new Takeover(sites, run, warnings).open();
                 run.repeat(this::warnOfPausedConsumers);
             }
-            case MOVE_CLIENTS -> sites.moveClients(stage.site());
+            case MOVE_CLIENTS -> {
+                sites.moveClients(stage.site());
+                // Writes come first, and this takes longer the more objects there are.
+                if (setup.plan().operation() == MirroredPlan.Operation.FAILOVER) {
+                    var primary = new StageContext(setup.topology(), stage.view(), observations.lastSeen());
+                    new RenamedObjects(sites, primary).removeFormerNames().forEach(warnings);
+                }
+            }
             case SAVE_UNMIRRORED -> run.converge(demotion::findChangesToSaveTails);
             case DEMOTE -> {
                 observations.discard(); // Clients may have deleted messages until they were moved.

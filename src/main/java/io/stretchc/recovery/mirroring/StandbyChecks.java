@@ -1,8 +1,13 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
@@ -12,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds what is wrong with the streams of the standby, and what no plan can put right. */
 record StandbyChecks(StageContext standby, StreamHistory history) {
@@ -71,6 +77,40 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
                         primary,
                         commands.forStream(stream, "rm")))
                 .toList();
+    }
+
+    /**
+     * Refuses for each declaration that would delete messages of the primary. An application may have raised that limit, and
+     * a change of roles keeps both its settings and its messages.
+     */
+    List<Refusal> findDeletingDeclarations() {
+        return standby.declaredStreams().stream()
+                .flatMap(declared ->
+                        standby.there(declared).filter(SiteStream::hasLeader).filter(SiteStream::acceptsWrites).stream()
+                                .flatMap(origin -> findDeletingChanges(declared, origin)
+                                        .map(change -> refuse(origin.id(), change))))
+                .toList();
+    }
+
+    private static Stream<SettingChange> findDeletingChanges(StreamSpec declared, SiteStream origin) {
+        return StreamEdit.changes(origin.config(), StreamForms.origin(declared), List.of()).stream()
+                .flatMap(change -> change.details().stream())
+                .filter(change -> StreamUpdateRules.mayDeleteMessages(
+                        change, origin.stored().messages(), origin.stored().bytes()));
+    }
+
+    private Refusal refuse(StreamId stream, SettingChange change) {
+        return Refusal.of(
+                Refusal.Reason.PRECONDITION_UNMET,
+                """
+                The declared `%s` of `%s` is lower than that in the primary `%s`, and can delete messages. A switchover or \
+                failback does not make that change.
+
+                To keep the messages, declare the value that `stretchc drift TOPOLOGY` shows. To delete them, set `primary: %s`, and apply that plan first.""",
+                change.name(),
+                stream,
+                standby.otherSite(),
+                standby.otherSite());
     }
 
     /** Refuses a switchover that would only stop the writes, wait for the mirrors, and be undone. */

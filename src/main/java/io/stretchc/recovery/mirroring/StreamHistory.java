@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.function.ObjLongConsumer;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.topology.SiteName;
@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 
 /** Reads single messages of the streams in both sites. Implementations must be thread-safe. */
 public interface StreamHistory {
@@ -30,6 +31,9 @@ public interface StreamHistory {
 
     /** Returns the subjects of the chunks that belong to no object. It takes longer the more objects the store has. */
     Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault;
+
+    /** Returns the messages that describe a renamed object under its former name. It takes a request for each object. */
+    SequenceSet listFormerObjectNames(SiteName site, StreamId store) throws QueryFault;
 
     /** Passes the subjects and sequences of the messages in a range to an action, in order. */
     void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)

@@ -36,6 +36,11 @@ final class Arrivals {
     private long mirroredThrough;
     private long publishedThrough;
 
+    /** The last sequence of the primary that an earlier run is known to have seen, and how many later messages are left. */
+    private long tracedSequence;
+
+    private long storedAfterTrace;
+
     Arrivals(
             Destination destination,
             String savedStream,
@@ -44,6 +49,7 @@ final class Arrivals {
         this.destination = destination;
         this.savedStream = savedStream;
         this.earlierRun = earlierRun;
+        this.tracedSequence = earlierRun == null ? 0 : earlierRun.primarySequence();
         for (MessageOutline message : saved) {
             bySequence.put(message.sequence(), message);
             byIdentity.put(message.identity(), message);
@@ -74,6 +80,9 @@ final class Arrivals {
     }
 
     private void note(MessageOutline stored) {
+        if (stored.sequence() > tracedSequence) {
+            storedAfterTrace++;
+        }
         MessageOutline same = byIdentity.get(stored.identity());
         if (same != null && same.digest() == stored.digest()) {
             noteCopy(same, stored);
@@ -103,6 +112,8 @@ final class Arrivals {
             mirroredThrough = Math.max(mirroredThrough, saved.sequence());
         } else if (earlierRun != null && stored.sequence() > earlierRun.primarySequence()) {
             publishedThrough = Math.max(publishedThrough, saved.sequence());
+            tracedSequence = stored.sequence();
+            storedAfterTrace = 0;
         }
     }
 
@@ -160,6 +171,13 @@ final class Arrivals {
     /** Returns whether an interrupted run has published a later message, and so was done with this one. */
     boolean wasPassed(MessageOutline saved) {
         return earlierRun != null && saved.sequence() > earlierRun.through() && saved.sequence() <= publishedThrough;
+    }
+
+    /** Returns how many messages the primary has stored and removed after the last known one of an interrupted run. */
+    long countRemovedSinceInterruption() {
+        return earlierRun != null && earlierRun.isPublishing()
+                ? Math.max(0, destination.lastSequence() - tracedSequence - storedAfterTrace)
+                : 0;
     }
 
     /** Returns whether a newer rollup would have removed the message. */

@@ -96,6 +96,16 @@ public final class Replay {
         return pending.contains(message.sequence());
     }
 
+    /**
+     * Returns how many messages an interrupted run may have published without leaving a trace, because the primary has
+     * removed them since. In a bucket, a repeated value changes nothing that readers get.
+     */
+    public long countUntraceable() {
+        return pending.isEmpty() || destination.isObjectStore() || destination.isKeyValueBucket()
+                ? 0
+                : arrivals.countRemovedSinceInterruption();
+    }
+
     /** Returns what {@link #run} would do now. */
     public ReplayReport preview() throws QueryFault {
         var report = new ReplayReport();
@@ -173,7 +183,7 @@ public final class Replay {
             }
             if (decision instanceof ReplayDecision.Publish publish) {
                 if (!hasRecorded || clock.nanos() - recordedNanos > RECORD_INTERVAL.toNanos()) {
-                    record(listener, 0);
+                    recordBeforePublishing(listener, 0);
                     hasRecorded = true;
                 }
                 decision = publish(advanceTo(cursor, message), message, publish, report, listener);
@@ -186,7 +196,7 @@ public final class Replay {
             count(report, message, decision);
         }
         through = lastSavedSequence;
-        record(listener, 0);
+        recordEnd(listener);
         return report;
     }
 
@@ -215,11 +225,11 @@ public final class Replay {
             }
             if (!publish.isMarked()) {
                 delivery.readLastSequence();
-                record(listener, message.sequence());
+                recordBeforePublishing(listener, message.sequence());
             }
             Delivery.Result result = delivery.deliver(content, publish);
             if (result instanceof Delivery.Result.Rejected rejected) {
-                record(listener, 0);
+                recordEnd(listener);
                 throw stopped(
                         message, Messages.sanitizeSentence(rejected.error().description()));
             } else if (result instanceof Delivery.Result.Duplicate duplicate) {
@@ -261,12 +271,23 @@ public final class Replay {
                 Cause: %s. Fix that, for example by raising a limit. Then run this command again to resume.""", destination.name(), message.sequence(), cause);
     }
 
-    private void record(Listener listener, long unmarked) throws ApplyFailure, QueryFault {
-        listener.beforeRecord(pending.size());
+    private void recordBeforePublishing(Listener listener, long unmarked) throws ApplyFailure, QueryFault {
+        record(listener, describeProgress(unmarked, /* isPublishing= */ true));
+    }
+
+    private void recordEnd(Listener listener) throws ApplyFailure, QueryFault {
+        record(listener, describeProgress(0, /* isPublishing= */ false));
+    }
+
+    private ReplayProgress describeProgress(long unmarked, boolean isPublishing) {
         NavigableSet<Long> leftOut = pending.headSet(through, true);
-        saved.updateMetadata(
-                new ReplayProgress(through, leftOut.size(), toRanges(leftOut), delivery.lastSequence(), unmarked)
-                        .toMetadata());
+        return new ReplayProgress(
+                through, leftOut.size(), toRanges(leftOut), delivery.lastSequence(), unmarked, isPublishing);
+    }
+
+    private void record(Listener listener, ReplayProgress progress) throws ApplyFailure, QueryFault {
+        listener.beforeRecord(pending.size());
+        saved.updateMetadata(progress.toMetadata());
         recordedNanos = clock.nanos();
     }
 

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.ServerName;

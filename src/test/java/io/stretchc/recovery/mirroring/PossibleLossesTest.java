@@ -11,8 +11,8 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 import java.util.Map;
@@ -184,8 +184,10 @@ class PossibleLossesTest {
     @Test
     void deletionDuringARollingRestartOfReplicasReachesTheMirror() throws StretchcException {
         mirrorFiveMessages();
-        Plan restart = new ModelSitePlanner(sites, operator.topology()).planOf(EAST, List.of(new ConfigureServer(new ServerName("east_1"), List.of(), /* restart= */ true)));
-        var stage = new Stage(new StepId("restart"), Stage.Kind.CHANGE_SITE, SiteView.of(EAST, operator.roles()), restart);
+        Plan restart = new ModelSitePlanner(sites, operator.topology())
+                .planOf(EAST, List.of(new ConfigureServer(new ServerName("east_1"), List.of(), /* restart= */ true)));
+        var stage =
+                new Stage(new StepId("restart"), Stage.Kind.CHANGE_SITE, SiteView.of(EAST, operator.roles()), restart);
         sites.hook = step -> {
             sites.restart(EAST);
             sites.deleteMessages(EAST, 3);

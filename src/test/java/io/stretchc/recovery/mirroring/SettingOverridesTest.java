@@ -132,6 +132,47 @@ class SettingOverridesTest {
     }
 
     @Test
+    void switchoverIsRefusedUntilALimitThatAnApplicationHasRaisedIsDeclared() throws StretchcException {
+        ModelOperator operator = withRaisedLimit();
+        operator.changePrimary();
+
+        assertThat(operator.tryPlan()).isInstanceOf(MirroredPlanResult.Refused.class);
+
+        declareLimit(operator, 1000);
+        operator.settle();
+        assertThat(operator.sites.acceptsWrites(WEST, ORDERS)).isTrue();
+    }
+
+    @Test
+    void failbackKeepsALimitThatAnApplicationHasRaised() throws StretchcException {
+        ModelOperator operator = withRaisedLimit();
+        failOver(operator);
+        operator.sites.bringBack(EAST);
+        operator.primary = WEST;
+
+        operator.apply(operator.plan());
+
+        assertThat(operator.sites.get(EAST, ORDERS).describe().isMirror()).isTrue();
+        assertThat(operator.sites.get(WEST, ORDERS).describe().parsedConfig().maxMessages())
+                .isEqualTo(1000);
+    }
+
+    private static ModelOperator withRaisedLimit() throws StretchcException {
+        var operator = new ModelOperator();
+        declareLimit(operator, 5);
+        operator.settle();
+        startApplication(operator, ORDERS, config -> config.put("max_msgs", 1000));
+        operator.sites.publish(EAST, ORDERS, 20);
+        operator.saveCheckpoint();
+        return operator;
+    }
+
+    private static void declareLimit(ModelOperator operator, int messages) {
+        operator.entries =
+                List.of(ModelOperator.ORDERS_ENTRY.replace("consumers:", "max_msgs: " + messages + ", consumers:"));
+    }
+
+    @Test
     void savedValueYieldsToALaterDeclaration() throws StretchcException {
         ModelOperator operator = Situation.deployed();
         startApplication(operator, ORDERS, config -> config.put("max_msgs", 500));

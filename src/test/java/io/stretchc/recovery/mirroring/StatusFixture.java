@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.function.ObjLongConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -32,6 +31,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -312,6 +312,11 @@ public final class StatusFixture implements StreamHistory {
     @Override
     public Set<String> listUnreferencedChunks(SiteName site, StreamId store) {
         return Set.of();
+    }
+
+    @Override
+    public SequenceSet listFormerObjectNames(SiteName site, StreamId store) {
+        return SequenceSet.EMPTY;
     }
 
     @Override

@@ -43,7 +43,7 @@ class TailReplayTest {
             throws QueryFault {
         assertThat(advice()).containsExactly("stretchc replay t.yaml");
 
-        new ReplayProgress(through, leftOut, new TreeMap<>(), 3, 0)
+        new ReplayProgress(through, leftOut, new TreeMap<>(), 3, 0, /* isPublishing= */ false)
                 .toMetadata()
                 .forEach(tail.config.withObjectProperty("metadata")::put);
 

@@ -113,6 +113,24 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
                 .orElseGet(() -> new StartDecision.Possible(scenario));
     }
 
+    /**
+     * Decides how to start the cluster without servers that can return at any time. A host that boots starts its server
+     * beside the running ones, with the configuration that it had.
+     */
+    public StartDecision decideStartUntilReturn(SiteName unavailable) {
+        StartDecision decision = decideStart(unavailable);
+        if (decision instanceof StartDecision.Possible possible
+                && possible.scenario().deniesWrites()) {
+            return new StartDecision.Impossible(Refusal.ofLiteral(Reason.HOST_UNREACHABLE, """
+                    Both sites could accept writes: an unavailable host cannot get the configuration that denies them, and \
+                    starts its server as soon as it boots.
+
+                    Restore the host, and run `plan` without `--in-site`. Or fence it, so that it cannot boot before the \
+                    sites have their roles, and replace `--unavailable` with `--lost`."""));
+        }
+        return decision;
+    }
+
     /** The hosts of a mirrored site cannot know whether the other site has taken over while they were down. */
     private boolean mustStartWithWritesDenied() {
         return topology.backbone().isMirroredSite() && (isNothingRunning() || hasFencedServerWithData());
@@ -161,7 +179,7 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
             return Optional.empty();
         }
         String alternative = topology.backbone().isMirroredSite()
-                ? " To start without servers that are down, add `--in-site SITE --unavailable SERVERS`."
+                ? " To start without servers that are down and fenced, add `--in-site SITE --lost SERVERS`."
                 : " To start without a site that is down, add `--lost SITE` or `--unavailable SITE`.";
         String remedy =
                 HostWording.of(topology.source()).reachAllHosts() + (scenario.isFirstDeployment() ? "" : alternative);

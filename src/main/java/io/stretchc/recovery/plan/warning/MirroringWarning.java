@@ -225,6 +225,14 @@ public sealed interface MirroringWarning extends PlanWarning {
         }
     }
 
+    record FormerObjectNamesRemoved(List<StreamId> streams) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    Objects in %s that were renamed since the last checkpoint lose their former names after the clients are moved.""", streams);
+        }
+    }
+
     record PromotedReplicasDiffer(List<StreamId> streams) implements MirroringWarning {
         @Override
         public String text() {

@@ -135,6 +135,14 @@ class MirroredSiteStartTest {
     }
 
     @Test
+    void aHostThatCanReturnByItselfRulesOutTheStart() {
+        Inventories hosts = site().install(US, State.FENCED, 0).withData(US).cutOff(List.of("us_3"));
+
+        assertThat(diagnose(hosts).decideStartUntilReturn(FailureScope.encode(List.of("us_3"))))
+                .isInstanceOf(StartDecision.Impossible.class);
+    }
+
+    @Test
     void aSavedStartWithoutTheDenialIsRefusedOnceTheWholeSiteHasStopped() {
         var saved = new Scenario.Start(locationsOf(List.of("us_3")), /* isFirstDeployment= */ false, null);
 
