@@ -127,7 +127,26 @@ public final class Deletions {
                     : Optional.of(record -> asCompared(record, pair, SequenceSet.EMPTY));
             return new Comparison(pair, SequenceSet.EMPTY, SequenceSet.EMPTY, update, Optional.empty());
         }
-        return damage.isPresent() ? Comparison.failed(pair, damage.get()) : compareSequences(pair, losses);
+        if (damage.isEmpty()) {
+            return compareSequences(pair, losses);
+        }
+        return pair.origin().hasIncompleteLeader()
+                ? keepWhatTheLeaderLacks(pair, damage.get())
+                : Comparison.failed(pair, damage.get());
+    }
+
+    /** Its followers may lose the same messages before it is repaired, and would then agree with it. */
+    private Comparison keepWhatTheLeaderLacks(StageContext.Pair pair, MirrorObstacle damage) throws QueryFault {
+        StreamId id = pair.origin().id();
+        SequenceSet mirrored = history.readSequences(context.site(), id).stored();
+        SequenceSet absent =
+                mirrored.minus(history.readSequences(context.otherSite(), id).stored());
+        return new Comparison(
+                pair,
+                SequenceSet.EMPTY,
+                SequenceSet.EMPTY,
+                Optional.of(record -> record.withAlsoKept(absent)),
+                Optional.of(damage));
     }
 
     /**

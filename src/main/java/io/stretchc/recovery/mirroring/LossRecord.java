@@ -10,7 +10,6 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,7 @@ record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, long re
                 .orElse(EMPTY);
     }
 
-    /** Returns the last restart in a site, unless a replica of the stream has been running there since it was compared. */
+    /** Returns the last restart in a site, unless the leader of the stream there has been running since it was compared. */
     static Optional<Instant> findUncomparedRestart(
             MirroredState state, SiteName site, StreamId stream, StreamHistory history) throws QueryFault {
         ReplicaProcesses processes = state.processesOf(site, stream);
@@ -60,9 +59,9 @@ record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, long re
         return "losses." + stream.name();
     }
 
-    /** Returns whether one of these processes has run since the comparison. */
+    /** Returns whether the leader has run since the comparison. One that has lost messages can take them from its followers. */
     boolean covers(SiteName site, ReplicaProcesses processes) {
-        return !Collections.disjoint(compared.getOrDefault(site, Set.of()), processes.ids());
+        return compared.getOrDefault(site, Set.of()).contains(processes.leader());
     }
 
     LossRecord withCompared(SiteName site, ReplicaProcesses processes) {
@@ -78,6 +77,11 @@ record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, long re
                 compared,
                 isTooLarge ? SequenceSet.between(messages.first(), messages.last()) : messages,
                 reusedSequence);
+    }
+
+    LossRecord withAlsoKept(SequenceSet messages) {
+        SequenceSet all = SequenceSet.between(1, Long.MAX_VALUE - 1);
+        return withKept(all.minus(all.minus(kept).minus(messages)));
     }
 
     LossRecord withReusedSequence(long sequence) {

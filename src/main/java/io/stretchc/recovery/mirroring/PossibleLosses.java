@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * site has. Both streams need a leader.
  *
  * <p>A running server reports what its store loses. It forgets that when it stops, and may not notice what was lost while it
- * was down. So an absent message counts as deleted only if a server that had it is still running, or if a limit would have
+ * was down. So an absent message counts as deleted only if the leader had it and has run ever since, or if a limit would have
  * removed it anyway. Replicas that agree prove nothing more: one may have been copied from the other.
  */
 record PossibleLosses(

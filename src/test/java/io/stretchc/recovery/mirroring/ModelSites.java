@@ -236,7 +236,7 @@ public class ModelSites extends SimulatedSites {
     @Override
     Map<StreamId, ReplicaProcesses> describeProcesses(SiteName site) {
         Optional<Instant> restart = Optional.ofNullable(restarts.get(site));
-        return Map.of(ORDERS, new ReplicaProcesses(Set.of("1 " + restart, "2 " + restart), restart));
+        return Map.of(ORDERS, new ReplicaProcesses(Set.of("1 " + restart, "2 " + restart), "1 " + restart, restart));
     }
 
     @Override

@@ -66,6 +66,18 @@ class PossibleLossesTest {
     }
 
     @Test
+    void messageThatADamagedLeaderLacksStaysWhenItsFollowersHaveLostItToo() throws StretchcException {
+        mirrorFiveMessages();
+        sites.get(EAST, ORDERS).messages.remove(3L);
+        sites.replicas.put(EAST, ReplicaAgreement.LEADER_INCOMPLETE);
+        operator.saveCheckpoint();
+
+        sites.replicas.clear();
+
+        assertIsKept();
+    }
+
+    @Test
     void deletionsReachTheMirrorBesideALoss() throws StretchcException {
         mirrorFiveMessages();
         sites.restart(EAST, 3);
