@@ -1,5 +1,6 @@
 package io.stretchc.driver;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -216,10 +217,7 @@ public final class ProcessDriver implements LocalDriver {
                         .findServer(action.server(), action.role())
                         .orElseGet(() -> processes.toLocalServer(undeclared)),
                 server -> {
-                    boolean wasRunning = false;
-                    for (LocalServer process : processes.possibleProcesses(server)) {
-                        wasRunning |= Processes.killAnyVersion(process);
-                    }
+                    boolean wasRunning = stopAnyVersion(server);
                     Optional.ofNullable(formerConfigurations.get(action.server()))
                             .ifPresent(text -> ServerFile.deleteIfUnedited(server.configuration(), text));
                     return new Outcome.Acted(
@@ -299,13 +297,14 @@ public final class ProcessDriver implements LocalDriver {
         });
     }
 
-    /** A server that is cut off may run a version that the plan could not see. */
-    private void stopAnyVersion(LocalServer server) throws LocalServerException {
-        if (!Processes.stopForRestart(server)) {
-            for (LocalServer process : processes.possibleProcesses(server)) {
-                Processes.terminateAnyVersion(process);
-            }
+    /** A server that is cut off may run a version that the plan could not see. Returns whether it was running. */
+    @CanIgnoreReturnValue
+    private boolean stopAnyVersion(LocalServer server) throws LocalServerException {
+        boolean wasRunning = false;
+        for (LocalServer process : processes.possibleProcesses(server)) {
+            wasRunning |= Processes.stopAnyVersionCleanly(process);
         }
+        return wasRunning;
     }
 
     /** After an interrupted run, the variables that the server had before are no longer known. */

@@ -88,7 +88,16 @@ final class PurgesDuringRestartIT {
     @Test
     void theDriversOfLocalProcessesLoseNoPurge() throws Exception {
         restartUntilPurgesWerePending(
-                server -> assertThat(Processes.stopForRestart(server)).isTrue());
+                server -> assertThat(Processes.stopCleanly(server)).isTrue());
+    }
+
+    @Test
+    void aServerThatRunsAnotherBinaryThanExpectedLosesNoPurge() throws Exception {
+        restartUntilPurgesWerePending(server -> {
+            LocalServer expected =
+                    server.withVersion(ServerVersion.parse("2.15.4").orElseThrow(), home.resolve("other"));
+            assertThat(Processes.stopAnyVersionCleanly(expected)).isTrue();
+        });
     }
 
     @Test

@@ -71,11 +71,6 @@ public final class Processes {
         return kill(c -> isServerBelow(directory, c));
     }
 
-    /** Kills a server whichever nats-server binary it runs. Returns whether it was running. */
-    public static boolean killAnyVersion(LocalServer server) {
-        return kill(command -> command.equals(server.command()) || isServerBelow(server.configuration(), command)) > 0;
-    }
-
     /** Kills the processes with such a command line, and waits until they have ended. Returns how many there were. */
     public static int kill(Predicate<List<String>> matcher) {
         List<ProcessHandle> found = findByCommandLine(matcher);
@@ -224,40 +219,40 @@ public final class Processes {
         return true;
     }
 
-    /** Does what {@link #terminate} does, whichever nats-server binary the server runs. */
-    public static void terminateAnyVersion(LocalServer server) throws LocalServerException {
-        for (ProcessHandle process : findRunningBelow(server.configuration()).values()) {
-            Optional<List<String>> command = readCommandLine(process);
-            if (command.isPresent()) {
-                terminate(server.withVersion(
-                        server.version(), Path.of(command.get().get(0))));
-            }
-        }
-    }
-
     /**
-     * Stops a server that will rejoin its cluster with its store. That is {@link #terminate}, except on the versions with
-     * {@link ServerFact#LAME_DUCK_MODE_KEEPS_PURGES}. There, the server is in lame duck mode until JetStream has shut
-     * down, and then exits without waiting for its clients.
+     * Stops a server so that its store stays usable. That is {@link #terminate}, except on the versions with {@link
+     * ServerFact#LAME_DUCK_MODE_KEEPS_PURGES}. There, the server is in lame duck mode until JetStream has shut down, and
+     * then exits without waiting for its clients.
      *
      * @return whether the server was running
      */
-    public static boolean stopForRestart(LocalServer server) throws LocalServerException {
-        ProcessHandle process = findRunning(List.of(server)).get(server);
-        if (process == null) {
-            return false;
-        }
-        if (ServerFact.LAME_DUCK_MODE_KEEPS_PURGES.isTrueFor(server.version()) && trySignal(server, "ldm", process)) {
-            await(
-                    process,
-                    JetStreamShutdown.TIMEOUT,
-                    () -> JetStreamShutdown.isComplete(process) || !isRunning(server));
-            if (isRunning(server)) {
-                // Lame duck mode ignores SIGTERM. This sends SIGINT, and fails if the server has just exited.
-                var unused = trySignal(server, "quit", process);
+    public static boolean stopCleanly(LocalServer server) throws LocalServerException {
+        return ServerFact.LAME_DUCK_MODE_KEEPS_PURGES.isTrueFor(server.version())
+                ? stopAfterJetStream(server)
+                : terminate(server);
+    }
+
+    /** Like {@link #stopCleanly}, whichever nats-server binary the server runs. An unknown one gets lame duck mode. */
+    public static boolean stopAnyVersionCleanly(LocalServer server) throws LocalServerException {
+        boolean wasRunning = stopCleanly(server);
+        for (ProcessHandle process : findRunningBelow(server.configuration()).values()) {
+            Optional<Path> binary = readCommandLine(process).map(command -> Path.of(command.get(0)));
+            if (binary.isPresent()) {
+                wasRunning |= stopAfterJetStream(server.withVersion(server.version(), binary.get()));
             }
-        } else {
-            sendSigterm(server, process);
+        }
+        return wasRunning;
+    }
+
+    private static boolean stopAfterJetStream(LocalServer server) throws LocalServerException {
+        ProcessHandle process = findRunning(List.of(server)).get(server);
+        if (process == null || !trySignal(server, "ldm", process)) {
+            return terminate(server);
+        }
+        await(process, JetStreamShutdown.TIMEOUT, () -> JetStreamShutdown.isComplete(process) || !isRunning(server));
+        if (isRunning(server)) {
+            // Lame duck mode ignores SIGTERM. This sends SIGINT, and fails if the server has just exited.
+            var unused = trySignal(server, "quit", process);
         }
         awaitExitOrKill(server, process);
         return true;

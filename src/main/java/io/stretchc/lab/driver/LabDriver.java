@@ -75,7 +75,7 @@ public record LabDriver(
     @Override
     public Outcome stop(StopServer action) {
         return withServer(action.server(), action.role(), (lab, server) -> {
-            Processes.kill(List.of(server));
+            Processes.stopCleanly(server);
             return acted("Stopped", action.role(), action.server(), "");
         });
     }
@@ -83,7 +83,7 @@ public record LabDriver(
     @Override
     public Outcome restart(RestartServer action, boolean isReachable) {
         return withServer(action.server(), action.role(), (lab, server) -> {
-            Processes.stopForRestart(server);
+            Processes.stopCleanly(server);
             lab.start(List.of(server));
             return acted("Restarted", action.server(), "");
         });
@@ -93,7 +93,7 @@ public record LabDriver(
     public Outcome upgrade(UpgradeServer action, boolean isReachable) {
         return withServer(action.server(), action.role(), (lab, server) -> {
             Path binary = binaries.of(action.to());
-            Processes.stopForRestart(server);
+            Processes.stopCleanly(server);
             new ConfigurationHistory(server.configuration()).keep();
             if (ServerFile.addFeatureFlag(server.configuration(), action) instanceof Outcome.Failed failure) {
                 return failure;
@@ -108,7 +108,7 @@ public record LabDriver(
         return withServer(harmed.name(), harmed.role(), (lab, server) -> {
             ServerVersion version = action.replacedVersion().orElse(server.version());
             Path binary = version.equals(server.version()) ? server.binary() : binaries.of(version);
-            Processes.stopForRestart(server);
+            Processes.stopCleanly(server);
             lab.start(List.of(lab.changeVersion(server, version, binary)));
             return new Outcome.Acted("");
         });
