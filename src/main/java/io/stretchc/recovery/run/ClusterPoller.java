@@ -100,7 +100,7 @@ final class ClusterPoller {
         previous = latest;
         latest = snapshot;
         session.copies.recordSnapshot(snapshot);
-        session.tagPropagation.recordSnapshot(snapshot);
+        session.tagPropagation.recordSnapshot(snapshot, session.plan());
         lastObservationTime = Duration.ofNanos(session.clock().nanos() - startNanos);
         sinceSnapshot.restart();
         recordActivity();

@@ -2,6 +2,10 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -10,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether the meta leader may still place replicas by the former tags of a server. A server reports its new tags
- * as soon as it has reloaded them, but the meta leader learns them only from its next statistics. Nothing shows whether
- * those have arrived.
+ * as soon as it has reloaded them or has restarted, but the meta leader learns them only from its next statistics. No
+ * response shows which tags the meta leader knows.
  */
 final class TagPropagation {
     /** A server holds back its statistics for up to a second after its previous ones. The rest is for their way. */
     private static final Duration PROPAGATION_TIME = Duration.ofMillis(1500);
 
     private final Clock clock;
-    private final Map<String, List<String>> tagsByServerId = new HashMap<>();
+    private final Map<ServerName, List<String>> tagsByServer = new HashMap<>();
     private @Nullable ElapsedTimer sinceChange;
 
     TagPropagation(Clock clock) {
@@ -26,15 +30,25 @@ final class TagPropagation {
     }
 
     /** It must get every snapshot of the run. */
-    void recordSnapshot(ClusterSnapshot snapshot) {
+    void recordSnapshot(ClusterSnapshot snapshot, Plan plan) {
         for (ServerState server : snapshot.ownClusterServers()) {
             if (server.jetstream() == ServerState.JetStream.ENABLED) {
-                List<String> formerTags = tagsByServerId.put(server.live().id(), server.tags());
-                if (formerTags != null && !formerTags.equals(server.tags())) {
+                List<String> formerTags = tagsByServer.put(server.name(), server.tags());
+                boolean mayHaveChanged = formerTags == null
+                        ? plan.steps().stream().anyMatch(step -> hasGivenTags(step, server.name(), snapshot))
+                        : !formerTags.equals(server.tags());
+                if (mayHaveChanged) {
                     sinceChange = new ElapsedTimer(clock);
                 }
             }
         }
+    }
+
+    /** An earlier run or the operator may have done such a step a moment ago. */
+    private static boolean hasGivenTags(Step step, ServerName server, ClusterSnapshot snapshot) {
+        return server.equals(step.action().server())
+                && (step.action().is(Trait.RETAGS_SERVER) || step.action().is(Trait.CONFIGURES_SERVER))
+                && step.after().stream().allMatch(condition -> condition.holds(snapshot));
     }
 
     boolean isUnderWay() {

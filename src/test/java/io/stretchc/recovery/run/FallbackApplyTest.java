@@ -12,6 +12,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.simulate.World;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,24 @@ class FallbackApplyTest {
 
         run.runToEnd();
 
+        assertTagsHadTimeToArrive(run);
+    }
+
+    @Test
+    void aResumedRunAlsoWaitsUntilTheMetaLeaderCanKnowTheTags() throws Exception {
+        var run = SimulatedRun.of("fallback", "2.10.27");
+        Step retag = run.scenario().plan().steps().stream()
+                .filter(step -> step.action().retaggedServer() != null)
+                .findFirst()
+                .orElseThrow();
+
+        run.runUntil(retag.id().toString());
+        run.runToEnd();
+
+        assertTagsHadTimeToArrive(run);
+    }
+
+    private static void assertTagsHadTimeToArrive(SimulatedRun run) {
         List<Instant> calls = run.cluster().journal.stream()
                 .filter(Entry.Call.class::isInstance)
                 .map(Entry::at)
