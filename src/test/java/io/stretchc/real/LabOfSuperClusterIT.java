@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.nats.client.JetStreamManagement;
 import io.stretchc.cluster.snapshot.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Labs of a super-cluster, on loopback and in network namespaces. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -87,6 +91,41 @@ final class LabOfSuperClusterIT {
                 "placement: west }\n  - { name: LOCAL, account: APP, replicas: 1, placement: west }\n\naccept"));
         assertThat(replicasOf("LOCAL")).singleElement().asString().startsWith("west_");
         assertThat(run("lab", "status").out()).doesNotContain("north_1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.11.17"})
+    @Tag("long")
+    void aMovedStreamSurvivesACrashOfItsNewClusterRightAfterThePlan(String version) throws Exception {
+        String small = example.replace("2.12.15", version)
+                .replaceAll("(?m)^.*(name: \\w+_[23],|name: ORDERS_DR|name: EVENTS).*\n", "")
+                .replace("replicas: 3", "replicas: 1");
+        Files.writeString(Path.of(topology), small);
+        run("lab", "up", topology, "--ports", FIRST_PORT);
+        try (TestClient client = connectToFirstServer()) {
+            client.connection().jetStream().publish("orders.new", new byte[1]);
+        }
+
+        change(small.replace("placement: east }", "placement: west }"));
+        assertThat(run("observe", topology).snapshot().servers())
+                .as("the servers report what they have saved, so the plan assumes nothing")
+                .map(server -> Objects.requireNonNull(server.live().meta()))
+                .allMatch(view -> view.log() != null || view.isLogSaved());
+        run("lab", "kill", "WEST");
+        run("lab", "start", "west");
+
+        try (TestClient client = connectToFirstServer()) {
+            JetStreamManagement streams = client.connection().jetStreamManagement();
+            await().ignoreExceptions()
+                    .until(() -> streams.getMessage("ORDERS", 1).getSubject().equals("orders.new"));
+        }
+        assertThat(replicasOf("ORDERS")).containsExactly("west_1");
+    }
+
+    private static TestClient connectToFirstServer() {
+        return TestClient.connect(RealCluster.clientOptions("nats://127.0.0.1:" + FIRST_PORT)
+                .userInfo("app", "stretch")
+                .build());
     }
 
     @Test

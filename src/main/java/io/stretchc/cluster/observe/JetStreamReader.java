@@ -274,17 +274,22 @@ record JetStreamReader(
             throws QueryFault {
         ServerName leader = RaftGroupParser.parseLeader(meta);
         boolean hasLeader = leader != null && responding.contains(leader);
-        boolean needsLog = ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(server.version())
-                && !RaftGroupParser.isLogSaved(meta);
+        boolean needsLog = isLogAwaited(server) && !RaftGroupParser.isLogSaved(meta);
         if (meta.isMissingNode() || (hasLeader && !needsLog)) {
             return MISSING;
         }
         return requestData(server, "RAFTZ", "{\"group\":\"_meta_\"}", deadline).findPath("_meta_");
     }
 
-    /** Returns null up to 2.11, where an empty server votes like any other and nothing depends on the log. */
+    /** Plans wait for the log to be saved before a server starts empty, from 2.12 on, and after a move to another cluster. */
+    private static boolean isLogAwaited(ServerState server) {
+        ServerState.Links links = server.live().links();
+        return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(server.version())
+                || (links != null && !links.gateways().isEmpty());
+    }
+
     private static @Nullable MetaLog parseMetaLog(ServerState server, JsonNode raftGroup) {
-        if (!raftGroup.isObject() || !ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(server.version())) {
+        if (!raftGroup.isObject() || !isLogAwaited(server)) {
             return null;
         }
         long compacted = Math.max(0, raftGroup.path("wal").path("first_seq").asLong() - 1);

@@ -67,7 +67,23 @@ final class RaftGroupParser {
         int size = meta.path("cluster_size").asInt();
         int needed = meta.path("quorum_needed").asInt();
         return new ServerState.MetaView(
-                parseLeader(meta), size, needed, meta.path("rescue").asBoolean(), log, isLogSaved(meta));
+                parseLeader(meta),
+                size,
+                needed,
+                meta.path("rescue").asBoolean(),
+                log,
+                isLogSaved(meta),
+                parseLastSave(meta));
+    }
+
+    /** The versions that can postpone a Raft snapshot ({@code meta_compact}) also report when they wrote the last one. */
+    private static @Nullable Long parseLastSave(JsonNode meta) {
+        if (!meta.has("snapshot") || isLogSaved(meta)) {
+            return null;
+        }
+        return StreamReading.parseTime(meta.at("/snapshot/last_time"))
+                .map(time -> Math.max(0, time.getEpochSecond()))
+                .orElse(0L);
     }
 
     /** Returns whether JSZ states that the meta log is all in a Raft snapshot. Not every version of 2.12 reports that. */

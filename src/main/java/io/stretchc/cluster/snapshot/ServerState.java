@@ -11,6 +11,7 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.Inline;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Stored;
+import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -361,6 +362,8 @@ public record ServerState(
      * @param rescue whether META.RESCUE has lowered the quorum, from 2.15 on
      * @param log the server's Raft log; null if RAFTZ was not requested, or did not respond
      * @param isLogSaved whether the server has stated that all entries of its log are in a Raft snapshot
+     * @param lastSavedSecond the Unix time of its latest Raft snapshot, or 0 if it has written none since its start; null
+     *     if its version does not report that, or its whole log is saved
      */
     public record MetaView(
             @JsonProperty("leader") @Nullable ServerName leader,
@@ -370,16 +373,24 @@ public record ServerState(
             @JsonProperty("log") @Nullable MetaLog log,
 
             @JsonProperty("log_saved") @Stored(optional = true)
-            boolean isLogSaved) {
+            boolean isLogSaved,
+
+            @JsonProperty("log_saved_at") @Stored(optional = true) @Nullable
+            Long lastSavedSecond) {
         /** Creates the view of a server that has saved its whole log. */
         public MetaView(@Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue) {
-            this(leader, clusterSize, quorumNeeded, rescue, null, /* isLogSaved= */ true);
+            this(leader, clusterSize, quorumNeeded, rescue, null, /* isLogSaved= */ true, null);
         }
 
-        /** Creates the view of a server about whose log only RAFTZ has reported, if anything. */
+        /** Creates the view of a server that does not report the time of its latest Raft snapshot. */
         public MetaView(
-                @Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue, @Nullable MetaLog log) {
-            this(leader, clusterSize, quorumNeeded, rescue, log, /* isLogSaved= */ false);
+                @Nullable ServerName leader,
+                int clusterSize,
+                int quorumNeeded,
+                boolean rescue,
+                @Nullable MetaLog log,
+                boolean isLogSaved) {
+            this(leader, clusterSize, quorumNeeded, rescue, log, isLogSaved, null);
         }
     }
 
@@ -401,9 +412,10 @@ public record ServerState(
         return live.started() == null && jetstream == JetStream.UNKNOWN;
     }
 
-    /** Returns whether the server has an empty Raft log. From 2.12 on, its vote counts only if all members vote. */
+    /** Returns whether the server has an empty Raft log, on a version where its vote then counts only if all members vote. */
     public boolean hasEmptyMetaLog() {
-        return live.meta() != null
+        return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(version)
+                && live.meta() != null
                 && live.meta().log() != null
                 && live.meta().log().lastIndex() == 0;
     }

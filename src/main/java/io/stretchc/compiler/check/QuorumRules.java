@@ -119,9 +119,9 @@ final class QuorumRules implements Rule {
         if (version == null || !reliesOnStandIns(topology, version)) {
             return;
         }
-        for (String setting : List.of("meta_compact", "meta_compact_size")) {
+        for (String setting : ServerModel.META_COMPACTION_THRESHOLDS) {
             List<ServerName> servers = ServerModel.names(topology.backbone().voters().stream()
-                    .filter(server -> server.extra().block("jetstream").get(setting) != null)
+                    .filter(server -> server.findMetaCompactionThresholds().contains(setting))
                     .toList());
             if (!servers.isEmpty()) {
                 diagnostics.add(

@@ -397,4 +397,11 @@ public record ClusterModel(
             this(account, addresses, nkeyFile, credsFile, tls, null);
         }
     }
+
+    /** Returns the voters that write no Raft snapshot of the meta group while its log is below a threshold. */
+    public List<ServerName> findPostponingMetaSnapshots() {
+        return ServerModel.names(voters().stream()
+                .filter(server -> !server.findMetaCompactionThresholds().isEmpty())
+                .toList());
+    }
 }

@@ -46,6 +46,8 @@ public record ServerModel(
         Setting.Block extra,
         Path path,
         boolean hasSchemaErrors) {
+    public static final List<String> META_COMPACTION_THRESHOLDS = List.of("meta_compact", "meta_compact_size");
+
     public ServerModel {
         tags = role.votesOnly() && tags.stream().map(Tag::normalize).noneMatch(Tag.NO_STREAMS::equals)
                 ? Stream.concat(tags.stream(), Stream.of(Tag.NO_STREAMS)).toList()
@@ -100,6 +102,13 @@ public record ServerModel(
     /** Returns the address on which a block such as {@code cluster} listens: its extra host, or that of the server. */
     public String listenHostOf(String block) {
         return extra.block(block).get("host") instanceof Setting.Text text ? expandPlaceholders(text.value()) : listen;
+    }
+
+    /** Returns the settings in its {@code extra.jetstream} that postpone the Raft snapshots of the meta group. */
+    public List<String> findMetaCompactionThresholds() {
+        return META_COMPACTION_THRESHOLDS.stream()
+                .filter(setting -> extra.block("jetstream").get(setting) != null)
+                .toList();
     }
 
     public HostPort clientAddress() {

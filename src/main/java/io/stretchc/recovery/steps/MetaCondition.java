@@ -106,10 +106,30 @@ public sealed interface MetaCondition extends Condition {
         /** The interval between two Raft snapshots, and time to write one. */
         public static final Duration TIME_TO_SAVE = Duration.ofSeconds(75);
 
-        /** A server that still does not report its log counts as having saved it after this Unix time, by its own clock. */
+        /**
+         * Stands in for the log of a server that still does not report it. The server counts as having saved it once it
+         * reports a Raft snapshot that is newer than the assumption.
+         *
+         * @param afterSecond the Unix time after which it also counts as saved without that, by its own clock
+         * @param needsSnapshot whether time alone never suffices, because the server may postpone its snapshots
+         */
         public record Assumption(
                 @JsonProperty("server") ServerName server,
-                @JsonProperty("after") long afterSecond) {}
+                @JsonProperty("after") long afterSecond,
+
+                @JsonProperty("needs_snapshot") @Stored(optional = true)
+                boolean needsSnapshot) {
+            private boolean isMetBy(ServerState state) {
+                long madeAtSecond = afterSecond - TIME_TO_SAVE.toSeconds();
+                boolean hasSaved = findLastSave(state)
+                        .filter(second -> second > madeAtSecond)
+                        .isPresent();
+                boolean hasHadTime = state.time()
+                        .filter(now -> now.getEpochSecond() > afterSecond)
+                        .isPresent();
+                return server.equals(state.name()) && (hasSaved || (hasHadTime && !needsSnapshot));
+            }
+        }
 
         /** Requires all entries, and a report of every server. */
         public MetaSnapshotSaved(List<ServerName> servers) {
@@ -121,21 +141,27 @@ public sealed interface MetaCondition extends Condition {
             this(servers, throughIndex, List.of());
         }
 
-        /** Requires all entries, which takes at most a minute only if the log has stopped growing. */
-        public static MetaSnapshotSaved ofAllEntries(List<ServerName> servers, ClusterSnapshot snapshot) {
+        /**
+         * Requires all entries, which takes at most a minute only if the log has stopped growing.
+         *
+         * @param postponing the servers that are configured to write no Raft snapshot of a short log
+         */
+        public static MetaSnapshotSaved ofAllEntries(
+                List<ServerName> servers, ClusterSnapshot snapshot, List<ServerName> postponing) {
             return new MetaSnapshotSaved(
-                    servers, 0, findAssumptions(servers, snapshot, MetaSnapshotSaved::lacksReportOfLog));
+                    servers, 0, findAssumptions(servers, snapshot, MetaSnapshotSaved::lacksReportOfLog, postponing));
         }
 
         /**
          * Requires the entries that exist now. While there is a meta leader, applications keep adding others. If all are
          * saved, the servers may not have been asked for an index.
          */
-        public static MetaSnapshotSaved ofPresentEntries(List<ServerName> servers, ClusterSnapshot snapshot) {
+        public static MetaSnapshotSaved ofPresentEntries(
+                List<ServerName> servers, ClusterSnapshot snapshot, List<ServerName> postponing) {
             return new MetaSnapshotSaved(
                     servers,
                     findLastIndex(servers, snapshot),
-                    findAssumptions(servers, snapshot, MetaSnapshotSaved::lacksReportOfLog));
+                    findAssumptions(servers, snapshot, MetaSnapshotSaved::lacksReportOfLog, postponing));
         }
 
         /** A step awaits only the entries that exist when it begins, but it does so on every version. */
@@ -150,7 +176,7 @@ public sealed interface MetaCondition extends Condition {
             return new MetaSnapshotSaved(
                     unsaved,
                     findLastIndex(unsaved, snapshot),
-                    findAssumptions(unsaved, snapshot, state -> !reportsLog(state)));
+                    findAssumptions(unsaved, snapshot, state -> !reportsLog(state), List.of()));
         }
 
         /** With a meta leader, the log keeps growing, and the servers may never have saved all of it at the same time. */
@@ -171,15 +197,28 @@ public sealed interface MetaCondition extends Condition {
                     .reduce(0, Math::max);
         }
 
+        /**
+         * With a meta leader, all entries are applied, so a server with unsaved ones writes a snapshot unless it postpones
+         * that. Without one, it may have only uncommitted entries left, and then writes none.
+         */
         private static List<Assumption> findAssumptions(
-                List<ServerName> servers, ClusterSnapshot snapshot, Predicate<ServerState> isAssumed) {
+                List<ServerName> servers,
+                ClusterSnapshot snapshot,
+                Predicate<ServerState> isAssumed,
+                List<ServerName> postponing) {
+            Predicate<ServerState> needsSnapshot = state -> postponing.contains(state.name())
+                    || (hasMetaLeader(snapshot) && findLastSave(state).isPresent());
             return servers.stream()
                     .flatMap(server -> snapshot.server(server).stream())
                     .filter(isAssumed)
                     .flatMap(state -> state.time().stream()
                             .map(now -> new Assumption(
-                                    state.name(), now.plus(TIME_TO_SAVE).getEpochSecond())))
+                                    state.name(), now.plus(TIME_TO_SAVE).getEpochSecond(), needsSnapshot.test(state))))
                     .toList();
+        }
+
+        private static Optional<Long> findLastSave(ServerState state) {
+            return Optional.ofNullable(state.live().meta()).map(ServerState.MetaView::lastSavedSecond);
         }
 
         @Override
@@ -206,7 +245,7 @@ public sealed interface MetaCondition extends Condition {
             return view != null && (view.log() != null || view.isLogSaved());
         }
 
-        /** Up to 2.11, servers are not asked for their log. */
+        /** Up to 2.11, only the servers of super-clusters are asked for their log. */
         private static boolean lacksReportOfLog(ServerState state) {
             return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(state.version())
                     && state.jetstream() != ServerState.JetStream.DISABLED
@@ -220,17 +259,15 @@ public sealed interface MetaCondition extends Condition {
 
         private boolean isAssumedSaved(ServerState state) {
             return state.jetstream() == ServerState.JetStream.ENABLED
-                    && assumptions.stream()
-                            .anyMatch(assumption -> assumption.server().equals(state.name())
-                                    && state.time()
-                                            .filter(now -> now.getEpochSecond() > assumption.afterSecond())
-                                            .isPresent());
+                    && assumptions.stream().anyMatch(assumption -> assumption.isMetBy(state));
         }
 
         @Override
         public Optional<String> describeAssumption() {
-            List<ServerName> names =
-                    assumptions.stream().map(Assumption::server).toList();
+            List<ServerName> names = assumptions.stream()
+                    .filter(assumption -> !assumption.needsSnapshot())
+                    .map(Assumption::server)
+                    .toList();
             return names.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Messages.format("""

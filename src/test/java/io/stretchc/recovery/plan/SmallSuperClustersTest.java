@@ -12,6 +12,7 @@ import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -38,6 +39,7 @@ import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -180,10 +182,32 @@ final class SmallSuperClustersTest {
                 shape.topology(shape.sites(), List.of(three.declaration("C"))), shape.observe(List.of()), CHANGE));
 
         assertThat(actionsOf(plan)
-                        .contains(new ClusterAction.AwaitMetaSnapshot(shape.clusterServers("c").stream()
-                                .map(ServerName::new)
-                                .toList())))
+                        .contains(new ClusterAction.AwaitMetaSnapshot(
+                                ServerModel.names(shape.topology().backbone().voters()))))
                 .isEqualTo(mustWait);
+    }
+
+    @Test
+    void aPlanThatReplacesAnInterruptedOneAwaitsThePersistenceOfItsMove() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.14.11", 3, 3, 3);
+        ClusterSnapshot before = shape.observe(List.of());
+        List<StreamState> streams = before.streams().stream()
+                .map(stream -> stream.name().equals("three-a") ? withPeerIn("c", stream, shape, before) : stream)
+                .toList();
+
+        Plan plan = LostSite.planned(SmallSuperCluster.plan(
+                shape.topology(), before.with(before.servers(), before.meta(), streams), CHANGE));
+
+        assertThat(actionsOf(plan)).anyMatch(action -> action.is(Trait.AWAITS_PERSISTENCE));
+    }
+
+    /** The stream has moved, but one of its former peers has not left yet. */
+    private static StreamState withPeerIn(
+            String site, StreamState stream, SmallSuperCluster shape, ClusterSnapshot snapshot) {
+        var former = new ServerName(shape.clusterServers(site).get(0));
+        var members = new ArrayList<>(stream.members());
+        snapshot.meta().members().stream().filter(member -> member.is(former)).forEach(members::add);
+        return stream.with(members, stream.consumers(), stream.live());
     }
 
     @Test

@@ -78,7 +78,11 @@ class ApprovalCheckTest {
         var server = new ServerName("emea_1");
         Risks verified = onlyStep(start, new MetaSnapshotSaved(List.of(server)));
         Risks assumed = onlyStep(
-                start, new MetaSnapshotSaved(List.of(server), 0, List.of(new MetaSnapshotSaved.Assumption(server, 1))));
+                start,
+                new MetaSnapshotSaved(
+                        List.of(server),
+                        0,
+                        List.of(new MetaSnapshotSaved.Assumption(server, 1, /* needsSnapshot= */ false))));
         var check = new ApprovalCheck(
                 verified, scenario.plan().limits(), scenario.topology().source());
         ClusterSnapshot snapshot = AfterRecovery.observe(scenario.start());

@@ -8,6 +8,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ final class MetaSnapshotSavedTest {
 
     @Test
     void entriesThatApplicationsAddAfterPlanningNeedNoSnapshot() {
-        MetaSnapshotSaved condition = MetaSnapshotSaved.ofPresentEntries(SERVERS, withLog(100, 20));
+        MetaSnapshotSaved condition = MetaSnapshotSaved.ofPresentEntries(SERVERS, withLog(100, 20), List.of());
 
         assertThat(condition.holds(withLog(130, 50))).isFalse();
         assertThat(condition.holds(withLog(130, 31))).isFalse();
@@ -27,7 +28,7 @@ final class MetaSnapshotSavedTest {
     /** A busy cluster has no unsaved entries either, for a moment in every minute. */
     @Test
     void laterEntriesNeedNoSnapshotIfThePlanWasCreatedJustAfterOne() {
-        MetaSnapshotSaved condition = MetaSnapshotSaved.ofPresentEntries(SERVERS, withLog(100, 0));
+        MetaSnapshotSaved condition = MetaSnapshotSaved.ofPresentEntries(SERVERS, withLog(100, 0), List.of());
 
         assertThat(condition.holds(withLog(130, 30))).isTrue();
     }
@@ -36,7 +37,7 @@ final class MetaSnapshotSavedTest {
     @Test
     void aPreconditionWithoutAnIndexCoversTheEntriesThatExistWhenItsStepBegins() {
         MetaSnapshotSaved planned = MetaSnapshotSaved.ofPresentEntries(
-                SERVERS, ClusterFixture.healthy().snapshot());
+                SERVERS, ClusterFixture.healthy().snapshot(), List.of());
         assertThat(planned.throughIndex()).isZero();
 
         Condition awaited = planned.asPreconditionAt(withLog(110, 10));
@@ -90,7 +91,7 @@ final class MetaSnapshotSavedTest {
 
     @Test
     void aPlanThatGotNoReportWaitsForOneSnapshotIntervalAndSaysSo() {
-        var condition = MetaSnapshotSaved.ofAllEntries(SERVERS, at("12:00:00", "2.12.15", null));
+        var condition = MetaSnapshotSaved.ofAllEntries(SERVERS, at("12:00:00", "2.12.15", null), List.of());
 
         assertThat(condition.describeAssumption()).isPresent();
         assertThat(condition.holds(at("12:01:00", "2.12.15", null))).isFalse();
@@ -101,11 +102,46 @@ final class MetaSnapshotSavedTest {
 
     @Test
     void aPlanThatGotAReportNeverAssumesOne() {
-        var condition =
-                MetaSnapshotSaved.ofAllEntries(SERVERS, at("12:00:00", "2.12.15", new ServerState.MetaLog(9, 1)));
+        var condition = MetaSnapshotSaved.ofAllEntries(
+                SERVERS, at("12:00:00", "2.12.15", new ServerState.MetaLog(9, 1)), List.of());
 
         assertThat(condition.describeAssumption()).isEmpty();
         assertThat(condition.holds(at("13:00:00", "2.12.15", null))).isFalse();
+    }
+
+    @Test
+    void withAMetaLeaderOnlyANewerSnapshotCountsForAServerThatReportsItsSnapshots() {
+        ClusterSnapshot start = savedAt("11:59:30", at("12:00:00", "2.12.15", null));
+        Condition awaited = new MetaSnapshotSaved(SERVERS).startingAt(start);
+
+        assertThat(awaited.describeAssumption()).isEmpty();
+        assertThat(awaited.holds(savedAt("11:59:30", at("13:00:00", "2.12.15", null))))
+                .isFalse();
+        assertThat(awaited.holds(savedAt("12:00:30", at("12:00:31", "2.12.15", null))))
+                .isTrue();
+    }
+
+    @Test
+    void timeNeverSufficesForAServerThatPostponesItsSnapshots() {
+        var condition = MetaSnapshotSaved.ofAllEntries(SERVERS, at("12:00:00", "2.12.15", null), SERVERS);
+
+        assertThat(condition.holds(at("13:00:00", "2.12.15", null))).isFalse();
+        assertThat(condition.holds(savedAt("12:30:00", at("13:00:00", "2.12.15", null))))
+                .isTrue();
+    }
+
+    private static ClusterSnapshot savedAt(String time, ClusterSnapshot snapshot) {
+        long second = Instant.parse("2026-01-01T" + time + "Z").getEpochSecond();
+        return withView(
+                snapshot,
+                new ServerState.MetaView(
+                        snapshot.meta().live().leader(),
+                        snapshot.meta().size(),
+                        0,
+                        /* rescue= */ false,
+                        null,
+                        /* isLogSaved= */ false,
+                        second));
     }
 
     private static ClusterSnapshot at(String time, String version, ServerState.@Nullable MetaLog log) {
@@ -124,7 +160,16 @@ final class MetaSnapshotSavedTest {
 
     private static ClusterSnapshot withLog(ClusterSnapshot healthy, ServerState.@Nullable MetaLog log) {
         var view = new ServerState.MetaView(
-                healthy.meta().live().leader(), healthy.meta().size(), 0, /* rescue= */ false, log);
+                healthy.meta().live().leader(),
+                healthy.meta().size(),
+                0,
+                /* rescue= */ false,
+                log,
+                /* isLogSaved= */ false);
+        return withView(healthy, view);
+    }
+
+    private static ClusterSnapshot withView(ClusterSnapshot healthy, ServerState.MetaView view) {
         List<ServerState> servers = healthy.servers().stream()
                 .map(server -> server.with(server.jetstream(), server.live().with(view)))
                 .toList();

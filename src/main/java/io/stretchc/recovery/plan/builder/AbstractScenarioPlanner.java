@@ -11,7 +11,6 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
@@ -33,7 +32,6 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
-import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.Step;
@@ -457,21 +455,25 @@ public abstract class AbstractScenarioPlanner {
         return finishIfNeeded(strategy, nothingToDoReason);
     }
 
-    /** A move to another cluster replaces all replicas of a stream, with servers that are likely to fail together. */
+    /**
+     * A move to another cluster replaces all replicas of a stream, with servers that are likely to fail together. The plan
+     * may replace an interrupted one, and no snapshot shows which streams that has moved, so it waits for every host.
+     */
     private void awaitPersistenceOfClusterChanges() {
-        List<ServerName> newPeers = context.streams(steps.projected()::hasChangedCluster)
-                .flatMap(stream -> possiblePeersAfterChanges(stream).stream())
-                .distinct()
-                .sorted()
-                .toList();
-        if (newPeers.isEmpty() || ServerFact.REPLAY_KEEPS_NEW_REPLICAS.isTrueFor(context.version())) {
+        boolean hasMoves = context.streams().stream()
+                .anyMatch(stream -> steps.projected().hasChangedCluster(stream) || isBetweenClusters(stream));
+        if (!hasMoves || ServerFact.REPLAY_KEEPS_NEW_REPLICAS.isTrueFor(context.version())) {
             return;
         }
         steps.cluster()
-                .awaitMetaSnapshot(newPeers)
-                .addWithReason(Messages.format("""
-                Until its next Raft snapshot of the meta group, a server that crashes deletes the replicas that it has just
-                received. One that does not report its Raft log counts as having that snapshot after %s s.""", MetaSnapshotSaved.TIME_TO_SAVE.toSeconds()));
+                .awaitMetaSnapshot(finalHosts().stream().sorted().toList())
+                .addWithReason(
+                        "Until its next Raft snapshot of the meta group, a server that crashes deletes the replicas"
+                                + " that it has just received, also in an interrupted plan.");
+    }
+
+    private boolean isBetweenClusters(StreamAssessment stream) {
+        return context.filterReachable(stream.peers()).stream().anyMatch(peer -> !stream.isInCluster(peer, context));
     }
 
     /** Returns whether the steps so far only edit streams and consumers, or reload servers. The meta leader then stays. */

@@ -213,7 +213,8 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
      */
     private List<Condition> conditionsForEmptyStart(List<ServerName> members) {
         return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version())
-                ? List.of(MetaSnapshotSaved.ofPresentEntries(members, context.snapshot()))
+                ? List.of(MetaSnapshotSaved.ofPresentEntries(
+                        members, context.snapshot(), context.cluster().findPostponingMetaSnapshots()))
                 : List.of();
     }
 

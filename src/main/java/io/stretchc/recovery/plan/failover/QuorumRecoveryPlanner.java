@@ -63,8 +63,14 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
         UnassignedStreams.warnAboutEmptyLeaders(context, findings);
         // With stand-ins of an earlier plan, the meta group may have a leader, and its log keeps growing.
         MetaSnapshotSaved snapshotIsSaved = context.standInsForSite().isEmpty()
-                ? MetaSnapshotSaved.ofAllEntries(context.survivors(), context.snapshot())
-                : MetaSnapshotSaved.ofPresentEntries(context.survivors(), context.snapshot());
+                ? MetaSnapshotSaved.ofAllEntries(
+                        context.survivors(),
+                        context.snapshot(),
+                        context.cluster().findPostponingMetaSnapshots())
+                : MetaSnapshotSaved.ofPresentEntries(
+                        context.survivors(),
+                        context.snapshot(),
+                        context.cluster().findPostponingMetaSnapshots());
         // Stand-ins that start before a leader has noticed its loss can leave streams without a leader (2.12.15).
         List<Condition> lossWasNoticed = context.standInsForSite().isEmpty()
                 ? List.of(new NoMetaLeaderClaim(), snapshotIsSaved)

@@ -250,7 +250,8 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                 target.stream().id(), target.source(), target.stream().lastSequence())));
         // An empty server would otherwise take a recently created stream for a new one, and could become its leader.
         if (ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version())) {
-            preconditions.add(MetaSnapshotSaved.ofPresentEntries(otherServers, context.snapshot()));
+            preconditions.add(MetaSnapshotSaved.ofPresentEntries(
+                    otherServers, context.snapshot(), context.cluster().findPostponingMetaSnapshots()));
         }
         List<ServerName> emptiestFirst = laggingServers.stream()
                 .sorted(Comparator.comparing(this::sumOfLastSequences).thenComparing(Comparator.naturalOrder()))
