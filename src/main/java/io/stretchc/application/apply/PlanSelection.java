@@ -8,6 +8,7 @@ import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
@@ -26,6 +27,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +108,7 @@ record PlanSelection(
     Decision checkNewRun(Progress progress, @Nullable StepId pauseAfter) throws ApplyFailure {
         PlanResult replanned = planAgain();
         if (replanned instanceof PlanResult.NothingToDo nothing) {
-            return new Decision.NothingToDo(nothing.why());
+            return isStillWaiting(progress) ? new Decision.Apply() : new Decision.NothingToDo(nothing.why());
         }
         if (replanned instanceof PlanResult.Refused refused) {
             throw refusal.ofRefusals(refused.reasons());
@@ -135,6 +137,14 @@ record PlanSelection(
             }
         }
         throw refusal.ofDifferences(describe(differences));
+    }
+
+    /** A wait covers more than the planner compares, such as the peers of consumers, and has the repairs for that. */
+    private boolean isStillWaiting(Progress progress) {
+        return findPendingSteps(progress).stream()
+                .filter(step -> step.action().is(Trait.WAITS) && progress.state(step.id()) != StepState.TO_DO)
+                .flatMap(step -> step.after().stream())
+                .anyMatch(condition -> !condition.holds(input.snapshot()));
     }
 
     /** The plan keeps its own steps, so a stream that only the new plan would rebalance is not at risk. */
