@@ -20,13 +20,10 @@ import java.util.Optional;
 
 /** Checks that no NACK controller would undo a plan that replaces the streams of a site with mirrors. */
 record DemotionPreflight(Console console, MirroredTopology topology, SiteConnections connections) {
+    /** Refuses a plan that has not begun. */
     void check(MirroredPlan plan) throws ApplyFailure {
-        if (topology.source().lifecycle().kind() != Lifecycle.Kind.KUBERNETES) {
-            return;
-        }
         for (Stage stage : plan.stages()) {
-            Optional<String> conflict =
-                    stage.kind() == Stage.Kind.DEMOTE ? findConflict(stage.site()) : Optional.empty();
+            Optional<String> conflict = findConflict(stage);
             if (conflict.isPresent()) {
                 throw ApplyFailure.refused(ApplyFailure.Reason.HOST_NOT_READY, """
                         site `%s` is not ready for this plan
@@ -34,6 +31,25 @@ record DemotionPreflight(Console console, MirroredTopology topology, SiteConnect
                         This run made no changes. %s""", stage.site(), conflict.get());
             }
         }
+    }
+
+    /** Stops a run before a stage changes streams. A resumed run is checked only here, so that it opens parked streams. */
+    void check(Stage stage) throws ApplyFailure {
+        Optional<String> conflict = findConflict(stage);
+        if (conflict.isPresent()) {
+            throw ApplyFailure.stopped(ApplyFailure.Reason.HOST_NOT_READY, """
+                    site `%s` is not ready to get its mirrors
+
+                    %s
+
+                    Then run this command again to resume.""", stage.site(), conflict.get());
+        }
+    }
+
+    private Optional<String> findConflict(Stage stage) {
+        boolean mayConflict = stage.kind() == Stage.Kind.DEMOTE
+                && topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES;
+        return mayConflict ? findConflict(stage.site()) : Optional.empty();
     }
 
     /** A switchover needs nothing else from the Kubernetes API, so it continues without an answer. */

@@ -46,12 +46,15 @@ import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.recovery.run.Recorder;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
@@ -97,6 +100,7 @@ final class LiveSites implements Sites {
     }
 
     private final DemotionBackups backups;
+    private final Set<StepId> checkedStages = new HashSet<>();
 
     LiveSites(Console console, Connection connection, MirroredFile file, SiteConnections connections, Writes writes) {
         this.console = console;
@@ -125,6 +129,10 @@ final class LiveSites implements Sites {
 
     @Override
     public void apply(Stage stage, StreamChanges changes) throws ApplyFailure, RecorderFault {
+        if (!checkedStages.contains(stage.id())) {
+            new DemotionPreflight(console, file.topology(), connections).check(stage);
+            checkedStages.add(stage.id());
+        }
         ResolvedTopology site = connections.topologyOf(stage.site()).withStreams(changes.declarations());
         Plan plan = new StagePlans(site, file.source()).create(stage, changes, nextStepNumber);
         nextStepNumber += plan.steps().size();
