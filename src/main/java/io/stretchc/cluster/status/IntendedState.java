@@ -9,7 +9,6 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,18 +114,27 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
      * if those are.
      */
     Set<Finding> findExplained(List<Finding> findings) {
-        Map<Finding.Subject, Boolean> isExplainedBySubject = new HashMap<>();
-        for (Finding finding : findings) {
-            if (finding.problem() != null) {
-                isExplainedBySubject.merge(finding.about(), explains(finding.problem()), Boolean::logicalAnd);
-            }
-        }
+        Map<Finding.Subject, List<Finding>> bySubject =
+                findings.stream().collect(Collectors.groupingBy(Finding::about));
         return findings.stream()
                 .filter(finding -> finding.verdict() == Verdict.BROKEN)
-                .filter(finding -> finding.problem() == null
-                        ? isExplainedBySubject.getOrDefault(finding.about(), false)
-                        : explains(finding.problem()))
+                .filter(finding -> {
+                    List<Problem> causes = findCauses(finding, bySubject.getOrDefault(finding.about(), List.of()));
+                    return !causes.isEmpty() && causes.stream().allMatch(this::explains);
+                })
                 .collect(Collectors.toSet());
+    }
+
+    /** Replicas outside the declared placement follow only from the placement that the stream is configured with. */
+    private static List<Problem> findCauses(Finding finding, List<Finding> ofItsSubject) {
+        Problem own = finding.problem();
+        if (own != null) {
+            return List.of(own);
+        }
+        return ofItsSubject.stream()
+                .filter(other -> finding.invariant() != Invariant.IV207 || other.invariant() == Invariant.IV205)
+                .flatMap(other -> Stream.ofNullable(other.problem()))
+                .toList();
     }
 
     /** Describes the intended deviations, one sentence for each kind. */

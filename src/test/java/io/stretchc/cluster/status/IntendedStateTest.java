@@ -2,6 +2,7 @@ package io.stretchc.cluster.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -55,6 +56,19 @@ final class IntendedStateTest {
         assertThat(findUnexpected(world, List.of("server_tags"), List.of(new ServerName("emea_3"))))
                 .doesNotContain(Invariant.IV108, Invariant.IV109);
         assertThat(findUnexpected(world, List.of("server_tags"), List.of())).contains(Invariant.IV108, Invariant.IV109);
+    }
+
+    @Test
+    void anotherProblemOfAMovedStreamLeavesItsPlacementExpected() {
+        ClusterFixture world = drained();
+        var moved = new ClusterFixture.Stream("emea_1", "emea_2", "emea_3");
+        moved.placement = List.of("dc:2");
+        moved.enlargedGroups = List.of(new EnlargedGroup("", 4));
+        world.with("foo", moved);
+
+        assertThat(findUnexpected(world, List.of("server_tags"), List.of()))
+                .contains(Invariant.IV105)
+                .doesNotContain(Invariant.IV205, Invariant.IV207);
     }
 
     private static ClusterFixture drained() {
