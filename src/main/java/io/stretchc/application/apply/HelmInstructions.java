@@ -30,9 +30,12 @@ record HelmInstructions(Path directory) {
                 "kubectl", "patch", "statefulset", workload.statefulSet(), "--patch", ON_DELETE_PATCH);
         String upgrade = "run `" + patch + "` so that no other pod restarts, then `helm upgrade` with the values in "
                 + Messages.quote(values);
+        // The wait of kubectl can miss that a StatefulSet has replaced the pod (1.34). `apply` waits for the server
+        // itself.
         return Optional.of(
                 action.restartedServer() == null
                         ? upgrade
-                        : upgrade + ", then " + Messages.quote("kubectl delete pod " + workload.pod()));
+                        : upgrade + ", then "
+                                + Messages.quote("kubectl delete pod " + workload.pod() + " --wait=false"));
     }
 }

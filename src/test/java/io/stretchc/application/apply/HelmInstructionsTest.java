@@ -34,7 +34,10 @@ class HelmInstructionsTest {
     void restartNamesOnePodAndKeepsHelmFromRollingTheOthers() throws IOException {
         assertThat(describeRestart("west-1", Role.SERVER).orElseThrow())
                 .containsSubsequence(
-                        "kubectl patch statefulset west", "OnDelete", "helm upgrade", "kubectl delete pod west-1");
+                        "kubectl patch statefulset west",
+                        "OnDelete",
+                        "helm upgrade",
+                        "kubectl delete pod west-1 --wait=false");
     }
 
     @Test
