@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.diagnosis;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.NextStep;
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -11,6 +12,9 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.QuorumChoice;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -117,13 +121,32 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
     private NextStep stepIfPermanent() {
         String scope = question.unreachable().text();
         String file = PLAIN_FILE_NAME.matcher(scope).matches() ? "recover-" + scope + ".yaml" : "recover.yaml";
-        String instruction =
-                hasManagedHosts && input.topology().source().cluster().isFencingEnabled()
-                        ? "Declare " + unreachable().with("lost. The plan fences it:", "lost. The plan fences them:")
-                        : "Fence " + unreachable().with("so that it", "so that they") + " cannot restart, then run:";
         return stepFor(
                 question.ifLost(),
-                NextStep.run(NextStep.Kind.PLAN_LOST, instruction, command("--lost", file), commandArguments));
+                NextStep.run(
+                        NextStep.Kind.PLAN_LOST, describePermanentLoss(), command("--lost", file), commandArguments));
+    }
+
+    private String describePermanentLoss() {
+        if (hasManagedHosts && input.topology().source().cluster().isFencingEnabled()) {
+            return "Declare " + unreachable().with("lost. The plan fences it:", "lost. The plan fences them:");
+        }
+        String fence = "Fence " + unreachable().with("so that it", "so that they") + " cannot restart";
+        return needsNoFailover()
+                ? fence + ". The other clusters need no failover. To replace offline streams with their mirrors, edit"
+                        + " the topology, then run:"
+                : fence + ", then run:";
+    }
+
+    /** Such a failover would leave no trace, so it would be suggested again afterwards. */
+    private boolean needsNoFailover() {
+        return !OfflineClusters.of(input.topology(), input.snapshot()).isEmpty()
+                && question.ifLost() instanceof PlanResult.Planned planned
+                && planned.plan().steps().stream().map(Step::action).noneMatch(LossAdvice::changesServersOrStreams);
+    }
+
+    private static boolean changesServersOrStreams(Action action) {
+        return action.is(Trait.CHANGES_MEMBERS) || action.is(Trait.NEEDS_DRIVER) || action.stream() != null;
     }
 
     private NextStep stepFor(PlanResult result, NextStep ifPlanned) {

@@ -12,6 +12,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
+import io.stretchc.recovery.plan.SmallSuperCluster;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,22 @@ final class LossAdviceTest {
         assertThat(advice.steps().get(0).text()).contains("2.12.15").doesNotContain("stretchc plan");
         wording.expect(advice.prompt().strip());
         wording.expect(advice.refusal().remedy());
+    }
+
+    @Test
+    void noFailoverIsSuggestedIfTheOtherClustersKeepTheirQuorum() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
+        PlanInput input = SmallSuperCluster.input(shape.topology(), shape.observe(shape.siteServers("c")));
+        var selector = new ScenarioSelector(
+                input,
+                (scoped, scenario) -> Planner.plan(scoped.withFailureScope(scenario.site()), scenario),
+                lost -> new PlanResult.NothingToDo(""),
+                Set.of());
+        var question = (LossQuestion) selector.decide().recommendation();
+
+        List<NextStep> steps = new LossAdvice(question, input, "t.yaml", /* hasManagedHosts= */ false).steps();
+
+        assertThat(steps.get(1).text()).contains("need no failover");
     }
 
     @Test
