@@ -184,7 +184,10 @@ runs:
           ${LOST:+--attest-lost "$LOST" --reason "$REASON"} "${options[@]}"
         # Record the revision only if the cluster now matches it. An upgrade or a failover can leave changes pending.
         kind=$(stretchc show "$PLAN" --format json | jq -r '.scenario.kind // .kind')
-        if [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $OPTIONS == *--dry-run* ]]; then
+        if [ "$kind" = refill ] && [[ $OPTIONS != *--dry-run* ]]; then
+          echo "::error::The plan only repaired replicas, so this revision is not deployed. Run the workflow again."
+          exit 1
+        elif [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $OPTIONS == *--dry-run* ]]; then
           echo "::notice::This revision is not recorded as applied. Run the workflow again to plan the pending changes."
         elif ! git push -q --force origin "HEAD:$APPLIED"; then
           echo "::warning::The plan was applied, but the revision was not recorded. Give this job 'contents: write'."

@@ -119,7 +119,10 @@ apply:
     # Record the revision only if the cluster now matches it. An upgrade or a failover can leave changes pending.
     - |
       kind=$(stretchc show plan.yaml --format json | jq -r '.scenario.kind // .kind')
-      if [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $APPLY_OPTIONS == *--dry-run* ]]; then
+      if [ "$kind" = refill ] && [[ $APPLY_OPTIONS != *--dry-run* ]]; then
+        echo "The plan only repaired replicas, so this revision is not deployed. Run a new pipeline."
+        exit 1
+      elif [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $APPLY_OPTIONS == *--dry-run* ]]; then
         echo "This revision is not recorded as applied. Run a new pipeline to plan the pending changes."
       elif ! git push -q --force origin "HEAD:$applied"; then
         echo "Warning: the plan was applied, but the revision was not recorded. Allow job tokens to push."
