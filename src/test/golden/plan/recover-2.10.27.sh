@@ -5,7 +5,7 @@
 #   STREAM    MESSAGES  AT RISK                    CAUSE
 #   APP/usr3  unknown   all messages               no replica left
 #   APP/foo   5         messages after sequence 5  1 replica left
-#   APP/em2   5         none                       quorum intact
+#   APP/em2   5         none                       majority survives
 #
 #   APP/usr3: All messages are lost unless there is a backup: no replica survives.
 #   APP/foo: If the lost servers acknowledged messages after sequence 5, those are lost.

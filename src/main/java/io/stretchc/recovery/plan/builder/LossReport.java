@@ -12,8 +12,10 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LossEntry.ReplicaChoice;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Creates the entries of the loss report, one method for each kind of risk to a stream's data. */
@@ -23,7 +25,8 @@ public final class LossReport {
     /** Describes a stream whose unreachable replicas are permanently lost. */
     public static LossEntry forPermanentLoss(StreamAssessment stream) {
         String reason = switch (stream.impact()) {
-            case MAJORITY_ALIVE -> "No acknowledged message is lost: a quorum of replicas survives.";
+            case MAJORITY_ALIVE ->
+                describeMissingVotes(stream).orElse("No acknowledged message is lost: a quorum of replicas survives.");
             case MINORITY_ALIVE, ONE_COPY_ALIVE -> describeMinority(stream);
             case NONE_ALIVE, SINGLE_LOST -> "All messages are lost unless there is a backup: no replica survives.";
             case SINGLE_ALIVE,
@@ -36,6 +39,16 @@ public final class LossReport {
                     REPLICA_DISCARDED -> "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
+    }
+
+    /** A Raft group that counts a former peer needs more than a majority of the replicas. */
+    private static Optional<String> describeMissingVotes(StreamAssessment stream) {
+        int votes = stream.state().raftGroupSize();
+        return Quorum.isReached(stream.holders().size(), votes)
+                ? Optional.empty()
+                : Optional.of(Messages.format("""
+                        No acknowledged message is lost, but the stream rejects writes until its servers rejoin or it gets
+                        other peers. It needs %s of %s votes, because its Raft group still counts a former peer.""", Quorum.of(votes), votes));
     }
 
     private static String describeMinority(StreamAssessment stream) {
@@ -52,7 +65,9 @@ public final class LossReport {
     /** Describes a stream whose unreachable replicas will come back with their data. */
     public static LossEntry forTemporaryOutage(StreamAssessment stream) {
         String reason = switch (stream.impact()) {
-            case MAJORITY_ALIVE -> "No acknowledged message is lost: the stream has a quorum and accepts writes.";
+            case MAJORITY_ALIVE ->
+                describeMissingVotes(stream)
+                        .orElse("No acknowledged message is lost: the stream has a quorum and accepts writes.");
             case MINORITY_ALIVE, ONE_COPY_ALIVE ->
                 "The stream rejects writes until its servers rejoin. No message is lost if they rejoin"
                         + " with their data.";
