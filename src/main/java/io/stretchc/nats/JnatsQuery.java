@@ -269,19 +269,18 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
     }
 
     /** Follows the deletions of consumers in this connection's account, until the connection is closed. */
-    public ConsumerDeletions watchConsumerDeletions() throws QueryFault {
-        var deletions = new ConsumerDeletions();
+    public void watch(ConsumerDeletions deletions) throws QueryFault {
         connection.addConnectionListener((source, event) -> {
             if (event == ConnectionListener.Events.DISCONNECTED || event == ConnectionListener.Events.CLOSED) {
-                deletions.forgetAll();
+                deletions.recordInterruption();
             }
         });
-        return translateFailures(() -> {
+        translateFailures(() -> {
             Dispatcher dispatcher = connection.createDispatcher(message -> deletions.accept(
                     message.getSubject(),
                     message.getData() == null ? "" : new String(message.getData(), StandardCharsets.UTF_8)));
             ConsumerDeletions.SUBJECTS.forEach(dispatcher::subscribe);
-            return deletions;
+            return dispatcher;
         });
     }
 

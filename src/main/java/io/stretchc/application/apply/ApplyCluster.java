@@ -8,6 +8,7 @@ import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ConsumerDeletion;
 import io.stretchc.cluster.observe.MetaBacklog;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
@@ -38,26 +39,30 @@ import io.stretchc.nats.RemovalWatch;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.ReassignedStreams;
 import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The live cluster as {@code apply} reaches it: one connection to the system account, and one to each account in which
@@ -65,6 +70,8 @@ import org.jspecify.annotations.Nullable;
  * servers may be gone and credentials may have been renewed.
  */
 public final class ApplyCluster implements Cluster, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ApplyCluster.class);
+
     private static final Timeouts POLLING_TIMEOUTS = new Timeouts(
             Duration.ofMillis(250), Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(20), 16);
 
@@ -73,6 +80,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     private final ResolvedTopology topology;
     private final ApplyBackups backups;
     private final Needs needs;
+    private final AtomicBoolean hasBegunWatching = new AtomicBoolean();
     private final ApplyLock lock;
     private final DirectConnections direct = new DirectConnections();
     private final RemovalWatch removalWatch = new RemovalWatch(direct);
@@ -87,7 +95,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
      *
      * @param configurations whether snapshots have the servers' configurations, which take one more request to each server
      * @param health whether snapshots have the servers' health checks, which take another
-     * @param consumerDeletions whether steps assign consumers again, which can undo their deletion
+     * @param watchedAccounts those in which steps assign consumers again, which can undo their deletion
      * @param listings whether snapshots have the streams that only the meta leader lists, which tells those of an offline
      *     cluster from new ones
      * @param unloaded whether the plan restarts servers and compares the declared streams, some of which may not be loaded
@@ -97,7 +105,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
             boolean health,
             boolean runningCluster,
             boolean onlyHosts,
-            boolean consumerDeletions,
+            Set<String> watchedAccounts,
             boolean listings,
             boolean unloaded) {
         static final Needs OF_STREAM_CHANGES = new Needs(
@@ -105,7 +113,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                 /* health= */ false,
                 /* runningCluster= */ true,
                 /* onlyHosts= */ false,
-                /* consumerDeletions= */ false,
+                /* watchedAccounts= */ Set.of(),
                 /* listings= */ false,
                 /* unloaded= */ false);
 
@@ -124,10 +132,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                     health,
                     plan.needsRunningCluster(),
                     plan.changesOnlyHosts(),
-                    plan.steps().stream()
-                            .map(Step::action)
-                            .anyMatch(action -> action.is(Trait.CHANGES_REPLICAS)
-                                    || action.destinationTags().isPresent()),
+                    ReassignedStreams.of(plan).stream().map(StreamId::account).collect(Collectors.toSet()),
                     PlanGoal.of(plan).changesTopology()
                             && plan.steps().stream()
                                     .anyMatch(step ->
@@ -256,11 +261,33 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                     scope.apply(new Observer(systemConnection(), listed, POLLING_TIMEOUTS, console.clock()::now));
             ClusterSnapshot snapshot = observer.observe(LiveCluster.expected(topology));
             lastMembers = snapshot.ownClusterServers();
+            watchConsumers(snapshot);
             return snapshot;
         } catch (QueryFault e) {
             disconnect();
             throw e;
         }
+    }
+
+    /**
+     * A deletion that is under way when a step makes its call can be undone, so the watch begins with the first snapshot,
+     * and also in an account whose streams only the system account moves.
+     */
+    private void watchConsumers(ClusterSnapshot snapshot) throws QueryFault {
+        if (needs.watchedAccounts().isEmpty()) {
+            return;
+        }
+        if (!hasBegunWatching.getAndSet(true)) {
+            connectAccounts(needs.watchedAccounts());
+            for (String name : needs.watchedAccounts()) {
+                try {
+                    account(name);
+                } catch (QueryFault e) {
+                    LOG.debug("Deletions in account {} are not watched: {}", name, e.getMessage());
+                }
+            }
+        }
+        accounts().identifyConsumers(snapshot);
     }
 
     /** Connects to every account with credentials, and adds a sentence to {@code unlisted} for each that fails. */
@@ -328,8 +355,8 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public synchronized boolean wasDeleted(StreamId stream, String consumer) {
-        return accounts != null && accounts.wasDeleted(stream.account(), stream.name(), consumer);
+    public synchronized List<ConsumerDeletion> consumerDeletions() {
+        return accounts == null ? List.of() : accounts.consumerDeletions();
     }
 
     @Override
@@ -409,7 +436,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
             if (!cached.hasCredentials(name)) {
                 return Optional.empty();
             }
-            if (needs.consumerDeletions()) {
+            if (!needs.watchedAccounts().isEmpty()) {
                 cached.watchConsumerDeletions(name);
             }
             return Optional.of(cached.query(name));

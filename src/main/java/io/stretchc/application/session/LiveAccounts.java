@@ -3,8 +3,11 @@ package io.stretchc.application.session;
 import io.stretchc.backups.store.Accounts;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ConsumerDeletion;
 import io.stretchc.cluster.observe.ConsumerDeletions;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Greetings;
@@ -15,9 +18,12 @@ import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -31,7 +37,8 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     private final TreeMap<String, Transfer> transfers = new TreeMap<>();
     private final Map<List<String>, Greetings> greetingsByUrls = new HashMap<>();
 
-    private final Map<String, ConsumerDeletions> deletions = new HashMap<>();
+    private final Map<String, ConsumerDeletions> deletions = new TreeMap<>();
+    private final Set<String> watchedAccounts = new HashSet<>();
 
     public LiveAccounts(ClusterConnectionSettings credentials) {
         this.credentials = credentials;
@@ -102,20 +109,28 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
         return new JetStreamClient(query.connection(), query.apiPrefix());
     }
 
-    /** Begins to follow the deletions of consumers in an account, unless that has begun. */
+    /** Follows the deletions of consumers in an account, unless its present connection does that already. */
     public void watchConsumerDeletions(String account) throws QueryFault {
         JnatsQuery query = connection(account);
         synchronized (this) {
-            if (!deletions.containsKey(account)) {
-                deletions.put(account, query.watchConsumerDeletions());
+            if (watchedAccounts.add(account)) {
+                query.watch(deletions.computeIfAbsent(account, ConsumerDeletions::new));
             }
         }
     }
 
-    /** Returns whether a consumer was deleted while its account was {@linkplain #watchConsumerDeletions watched}. */
-    public synchronized boolean wasDeleted(String account, String stream, String consumer) {
-        ConsumerDeletions known = deletions.get(account);
-        return known != null && known.wasDeleted(stream, consumer);
+    /** Shows the watches of all accounts which consumers exist. */
+    public synchronized void identifyConsumers(ClusterSnapshot snapshot) {
+        for (StreamState stream : snapshot.streams()) {
+            Optional.ofNullable(deletions.get(stream.account())).ifPresent(watch -> watch.observe(stream));
+        }
+    }
+
+    /** Returns the deletions that were confirmed in the {@linkplain #watchConsumerDeletions watched} accounts. */
+    public synchronized List<ConsumerDeletion> consumerDeletions() {
+        return deletions.values().stream()
+                .flatMap(watch -> watch.confirmed().stream())
+                .toList();
     }
 
     private JnatsQuery connection(String account) throws QueryFault {
@@ -147,7 +162,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
                 && query.join().isClosed()) {
             query.join().close();
             queries.remove(account);
-            deletions.remove(account);
+            watchedAccounts.remove(account);
             greetingsByUrls.clear();
         }
     }

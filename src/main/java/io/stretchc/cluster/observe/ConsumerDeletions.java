@@ -1,15 +1,19 @@
 package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.platform.json.JsonText;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * Follows the API traffic of one account, and knows which consumers its clients have deleted and not created again.
- * Creations are taken from the requests, because a server also reports success when it brings a consumer back by
- * itself. Thread-safe.
+ * Follows the API traffic of one account, and knows which durable consumers its clients have deleted and not created again.
+ * Only a consumer that a snapshot has shown before can be identified. Thread-safe.
  */
 public final class ConsumerDeletions {
     private static final String DELETE = "$JS.API.CONSUMER.DELETE.";
@@ -20,50 +24,85 @@ public final class ConsumerDeletions {
     /** The subjects whose messages {@link #accept} needs, in the order of their arrival. */
     public static final List<String> SUBJECTS = List.of(DELETE + ">", CREATE + ">", CREATE_DURABLE + ">", AUDIT);
 
-    private enum State {
-        REQUESTED,
-        CONFIRMED
+    private final String account;
+
+    // The keys are the ends of the subjects, STREAM.CONSUMER.
+    private final Map<String, ConsumerDeletion> possible = new HashMap<>();
+    private final Map<String, ConsumerDeletion> requested = new HashMap<>();
+    private final Map<String, ConsumerDeletion> confirmed = new TreeMap<>();
+
+    public ConsumerDeletions(String account) {
+        this.account = account;
     }
 
-    /** The keys are the ends of the subjects, {@code STREAM.CONSUMER}. */
-    private final Map<String, State> deletions = new ConcurrentHashMap<>();
-
-    public void accept(String subject, String payload) {
-        if (subject.startsWith(DELETE)) {
-            deletions.putIfAbsent(subject.substring(DELETE.length()), State.REQUESTED);
-        } else if (subject.equals(AUDIT)) {
-            confirm(payload);
-        } else {
-            JsonNode request = JsonText.parseOrMissing(payload);
-            for (String key : List.of("durable_name", "name")) {
-                deletions.remove(keyOf(
-                        request.path("stream_name").asText(),
-                        request.path("config").path(key).asText()));
+    /** Records which consumers of a stream later requests would delete. */
+    public synchronized void observe(StreamState stream) {
+        for (ConsumerState consumer : stream.consumers()) {
+            Instant created = consumer.created();
+            if (consumer.durable() && created != null) {
+                possible.put(
+                        keyOf(stream.name(), consumer.name()),
+                        new ConsumerDeletion(account, stream.name(), consumer.name(), created, /* isFollowed= */ true));
             }
         }
     }
 
+    public synchronized void accept(String subject, String payload) {
+        if (subject.startsWith(DELETE)) {
+            String key = subject.substring(DELETE.length());
+            Optional.ofNullable(possible.get(key)).ifPresent(deletion -> requested.put(key, deletion));
+        } else if (subject.equals(AUDIT)) {
+            confirm(payload);
+        } else {
+            forgetIfCreated(JsonText.parseOrMissing(payload));
+        }
+    }
+
+    /** A request that arrives late can meet the snapshot of a later consumer, which is younger than the advisory. */
     private void confirm(String payload) {
-        if (deletions.isEmpty()) {
+        if (requested.isEmpty()) {
             return;
         }
         JsonNode advisory = JsonText.parseOrMissing(payload);
         String subject = advisory.path("subject").asText();
-        if (subject.startsWith(DELETE)
-                && JsonText.parseOrMissing(advisory.path("response").asText())
-                        .path("success")
-                        .asBoolean()) {
-            deletions.replace(subject.substring(DELETE.length()), State.CONFIRMED);
+        boolean isSuccess = JsonText.parseOrMissing(advisory.path("response").asText())
+                .path("success")
+                .asBoolean();
+        if (!subject.startsWith(DELETE) || !isSuccess) {
+            return;
+        }
+        String key = subject.substring(DELETE.length());
+        Instant deleted = StreamReading.parseTime(advisory.path("timestamp")).orElse(Instant.MIN);
+        Optional.ofNullable(requested.remove(key))
+                .filter(deletion -> deleted.isAfter(deletion.created()))
+                .ifPresent(deletion -> confirmed.put(key, deletion));
+    }
+
+    /**
+     * Creations are taken from the requests, because a server also reports success when it brings a consumer back. A mere
+     * update, such as that of a repair, cannot create one.
+     */
+    private void forgetIfCreated(JsonNode request) {
+        if (request.path("action").asText().equals("update")) {
+            return;
+        }
+        for (String field : List.of("durable_name", "name")) {
+            String key = keyOf(
+                    request.path("stream_name").asText(),
+                    request.path("config").path(field).asText());
+            requested.remove(key);
+            confirmed.remove(key);
         }
     }
 
-    /** Must be called when messages may have been missed: one of them could have created a consumer again. */
-    public void forgetAll() {
-        deletions.clear();
+    /** Must be called when messages may have been missed: with one of them, a client could have claimed a consumer. */
+    public synchronized void recordInterruption() {
+        requested.clear();
+        confirmed.replaceAll((key, deletion) -> deletion.interrupted());
     }
 
-    public boolean wasDeleted(String stream, String consumer) {
-        return deletions.get(keyOf(stream, consumer)) == State.CONFIRMED;
+    public synchronized List<ConsumerDeletion> confirmed() {
+        return List.copyOf(confirmed.values());
     }
 
     private static String keyOf(String stream, String consumer) {

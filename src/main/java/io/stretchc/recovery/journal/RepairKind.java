@@ -4,8 +4,6 @@ import com.fasterxml.jackson.annotation.JsonValue;
 
 /** The name of a repair in the journal. Each defect declares its own, so a journal may have any. */
 public record RepairKind(@JsonValue String wireName) {
-    public static final RepairKind REPEAT_CONSUMER_DELETION = new RepairKind("repeat_consumer_deletion");
-
     @Override
     public String toString() {
         return wireName;

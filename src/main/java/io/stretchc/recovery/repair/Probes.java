@@ -5,9 +5,11 @@ import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Evidence that polled snapshots lack: further queries, and what the run has learned from its own calls. No probe changes
@@ -31,6 +33,9 @@ public interface Probes {
      * background every few seconds, so the first answer is no.
      */
     boolean hasUnreachableConsumers(StreamState stream);
+
+    /** Returns the deletions by clients that these streams have undone, and that are safe to repeat. */
+    List<RepeatConsumerDeletion> findUndoneDeletions(Set<StreamId> streams, ClusterSnapshot snapshot);
 
     /** Returns whether the latest update of the stream was rejected, because an earlier move is under way. */
     boolean isBlockedByMove(StreamId stream);

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ConsumerDeletion;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.ServedProbe;
 import io.stretchc.cluster.observe.Timeouts;
@@ -100,12 +101,9 @@ public interface Cluster {
         return List.of();
     }
 
-    /**
-     * Returns whether a client is known to have deleted a consumer during this run, with a successful response, and no
-     * client has asked to create it since.
-     */
-    default boolean wasDeleted(StreamId stream, String consumer) {
-        return false;
+    /** Returns the deletions of consumers that were heard during this run, unless a client has created them again. */
+    default List<ConsumerDeletion> consumerDeletions() {
+        return List.of();
     }
 
     /** Reads what a running server serves. */

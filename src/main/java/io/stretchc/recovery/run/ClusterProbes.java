@@ -10,6 +10,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.repair.Probes;
 import io.stretchc.recovery.run.Call.Reply;
+import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -101,6 +102,11 @@ final class ClusterProbes implements Probes {
         } catch (JetStreamList.ListingException e) {
             return Reply.transientFailure(String.valueOf(e.getMessage()));
         }
+    }
+
+    @Override
+    public List<RepeatConsumerDeletion> findUndoneDeletions(Set<StreamId> streams, ClusterSnapshot snapshot) {
+        return ask(() -> new ReturnedConsumers(session).findRepeatable(streams, snapshot), List.of());
     }
 
     @Override

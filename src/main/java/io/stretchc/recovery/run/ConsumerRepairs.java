@@ -7,14 +7,12 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
-import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.repair.defects.StuckConsumerGroup;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamId;
@@ -221,10 +219,6 @@ final class ConsumerRepairs {
     private static Call finishCall(SavedConsumer saved, Call.Making request) {
         return new Call(
                 "restore the configuration of the consumer " + Messages.quote(saved.name()), RETRY_INTERVAL, request);
-    }
-
-    static boolean lagsOnSettledStream(ConsumerState consumer, StreamState stream, ClusterSnapshot snapshot) {
-        return StuckConsumerGroup.lagsOnSettledStream(consumer, stream, snapshot);
     }
 
     /** A consumer that still exists needs only its replica count: the server has its other values, unredacted. */

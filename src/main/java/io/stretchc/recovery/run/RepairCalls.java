@@ -15,6 +15,7 @@ import io.stretchc.recovery.steps.RepairAction.CancelMove;
 import io.stretchc.recovery.steps.RepairAction.DeleteEphemeralConsumers;
 import io.stretchc.recovery.steps.RepairAction.DropPeers;
 import io.stretchc.recovery.steps.RepairAction.RecreateConsumers;
+import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
 import io.stretchc.recovery.steps.RepairAction.RescaleConsumers;
 import io.stretchc.recovery.steps.RepairAction.ResendConfig;
 import io.stretchc.recovery.steps.RepairAction.RestoreConsumer;
@@ -148,6 +149,11 @@ record RepairCalls(ApplySession session, ClusterSnapshot snapshot)
     public Optional<Call> deleteEphemeralConsumers(DeleteEphemeralConsumers action) {
         return find(action.stream(), action.consumers())
                 .map(found -> session.consumerRepairs.deleteEphemeral(action.stream(), found));
+    }
+
+    @Override
+    public Optional<Call> repeatConsumerDeletion(RepeatConsumerDeletion action) {
+        return Optional.of(new ReturnedConsumers(session).repeat(action));
     }
 
     @Override

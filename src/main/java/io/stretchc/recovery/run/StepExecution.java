@@ -8,7 +8,6 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
-import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -62,7 +61,6 @@ final class StepExecution {
     private final UnconfirmedChecks unconfirmedChecks;
     private final StepWatchdog watchdog;
     private final RepairRunner repairs;
-    private final RuleRunner rules;
     private final ElapsedTimer sinceViolationsChanged;
     private final ElapsedTimer sinceSuccessorSearch;
     private ExecutionState state = ExecutionState.NEW;
@@ -87,25 +85,9 @@ final class StepExecution {
                 session,
                 new WatchedStep(step, conditions, watchdog, calls::hasCalled),
                 Defects.at(Defect.Occasion.DURING_STEP, session.plan(), step));
-        this.rules = new RuleRunner(session, consumerDeletionRules(), watchdog::restartTimeout);
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
         this.sinceSuccessorSearch = new ElapsedTimer(session.clock());
         this.hasSentBackup = session.progress.hasBegunSending(step.id());
-    }
-
-    private List<RepairRule> consumerDeletionRules() {
-        StreamId stream = step.action().stream();
-        if (ApprovalLimits.EXACT.equals(session.plan().limits())) {
-            return List.of();
-        }
-        if (step.action().completionEvidence() == Action.CompletionEvidence.INVARIANTS) {
-            return List.of(new RepeatConsumerDeletionRule(session, step));
-        }
-        return stream != null
-                        && step.action().awaitsReplication()
-                        && session.plan().hasCredentialsFor(stream)
-                ? List.of(new DeleteLaggingConsumerRule(session, step, stream))
-                : List.of();
     }
 
     /** Records in the journal that the step begins. */
@@ -181,7 +163,6 @@ final class StepExecution {
         calls.collectReply();
         consumerCreationCalls.collectReply();
         repairs.collectReply();
-        rules.collectReply();
         if (state == ExecutionState.CALLING && !calls.isInFlight()) {
             transitionTo(ExecutionState.AWAITING_RESULT);
         }
@@ -228,7 +209,6 @@ final class StepExecution {
         }
         if (state != ExecutionState.CALLING) {
             repairs.startDueRepair(snapshot);
-            rules.startDueRepair(snapshot);
         }
         if (isReadyToCall(snapshot) && passesGuard(snapshot)) {
             call(snapshot);
@@ -477,9 +457,8 @@ final class StepExecution {
             violations = current;
             sinceViolationsChanged.restart();
         }
-        if (repairs.hasUnfinishedRepair(snapshot) || rules.hasUnfinishedRepair(snapshot)) {
+        if (repairs.hasUnfinishedRepair(snapshot)) {
             repairs.startDueRepair(snapshot);
-            rules.startDueRepair(snapshot);
             watchdog.restartTimeout();
             watchdog.checkObstacles(snapshot, callStatus());
             return;

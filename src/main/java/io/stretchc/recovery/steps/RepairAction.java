@@ -3,6 +3,7 @@ package io.stretchc.recovery.steps;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -199,6 +200,23 @@ public non-sealed interface RepairAction extends StreamAction {
         }
     }
 
+    /**
+     * Deletes a consumer that has come back after a client deleted it, if that is still proven.
+     *
+     * @param created the time of creation of the deleted consumer
+     */
+    record RepeatConsumerDeletion(StreamId stream, String consumer, Instant created) implements RepairAction {
+        @Override
+        public String title() {
+            return "Repeat the deletion of " + describeGroup(stream, consumer);
+        }
+
+        @Override
+        public <R> R dispatch(RepairVisitor<R> visitor) {
+            return visitor.repeatConsumerDeletion(this);
+        }
+    }
+
     /** Gives a saved consumer its configuration again, and creates it if a repair has deleted it. */
     record RestoreConsumer(StreamId stream, String consumer) implements RepairAction {
         @Override
@@ -231,6 +249,8 @@ public non-sealed interface RepairAction extends StreamAction {
         R recreateConsumers(RecreateConsumers action);
 
         R deleteEphemeralConsumers(DeleteEphemeralConsumers action);
+
+        R repeatConsumerDeletion(RepeatConsumerDeletion action);
 
         R restoreConsumer(RestoreConsumer action);
     }

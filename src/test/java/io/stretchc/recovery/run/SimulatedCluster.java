@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
+import io.stretchc.cluster.observe.ConsumerDeletion;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.served.AssetId;
@@ -107,8 +108,8 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** The number of restarts that were not interrupted while the server was down. */
     int completedRestarts;
 
-    /** The paths of the consumers whose deletion by a client was observed. */
-    final Set<String> deletedConsumers = new HashSet<>();
+    /** The deletions by clients that the run has heard. */
+    final List<ConsumerDeletion> consumerDeletions = new ArrayList<>();
 
     /** What applications have asked to delete. */
     final Set<AssetId> deletedByClients = new HashSet<>();
@@ -385,8 +386,8 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     @Override
-    public boolean wasDeleted(StreamId stream, String consumer) {
-        return deletedConsumers.contains(stream.path() + "/" + consumer);
+    public List<ConsumerDeletion> consumerDeletions() {
+        return List.copyOf(consumerDeletions);
     }
 
     @Override

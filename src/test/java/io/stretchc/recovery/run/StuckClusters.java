@@ -75,27 +75,8 @@ final class StuckClusters {
     }
 
     private static Stuck revivedConsumer() throws Exception {
-        SimulatedRun run = runAwaitingFoo();
-        var isDeleted = new AtomicBoolean();
-        run.cluster().deletedConsumers.add("APP/foo/revived");
-        run.cluster().intercept = (subject, payload) -> switch (subject) {
-            case "$JS.API.CONSUMER.INFO.foo.revived" -> Optional.of(isDeleted.get() ? "{}" : "{\"config\":{}}");
-            case "$JS.API.CONSUMER.DELETE.foo.revived" -> {
-                isDeleted.set(true);
-                yield Optional.of(SUCCESS);
-            }
-            default -> Optional.empty();
-        };
-        run.cluster().snapshotFilter =
-                snapshot -> isDeleted.get() ? snapshot : withFoo(snapshot, StuckClusters::withRevivedConsumer);
-        return new Stuck(run, isDeleted::get);
-    }
-
-    private static StreamState withRevivedConsumer(StreamState stream) {
-        ServerName leader = stream.live().leader();
-        ConsumerState.Live position = leader == null ? null : new ConsumerState.Live(leader, 0, 0, 0, 0, 0, 0);
-        var revived = new ConsumerState("revived", /* durable= */ true, 0, "{}", stream.members(), position);
-        return stream.with(stream.members(), List.of(revived), stream.live());
+        var returned = new ReturnedConsumerRun();
+        return new Stuck(returned.run, () -> returned.isDeleted);
     }
 
     private static Stuck incompleteReplica() throws Exception {

@@ -24,6 +24,7 @@ public final class Defects {
             new MissingReplica(),
             new UnacquaintedPeers(),
             new LingeringOldPeers(),
+            new ReturnedConsumer(),
             new StuckConsumerGroup(),
             new StrayConsumerReplica(),
             new IncompleteInterestReplica(),

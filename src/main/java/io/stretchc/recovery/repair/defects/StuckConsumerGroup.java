@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * a consumer that has moved count the former peers again if all of them are killed soon after the move (2.14.10). And if a
  * deleted consumer returns, a replica that has kept the former Raft log ignores its leader (2.12.15).
  */
-public final class StuckConsumerGroup extends Defect {
+final class StuckConsumerGroup extends Defect {
     static final Duration DELAY = Duration.ofSeconds(30);
 
     StuckConsumerGroup() {
@@ -45,7 +45,7 @@ public final class StuckConsumerGroup extends Defect {
      * Returns whether a replica of the consumer is behind, although neither a move, nor a server, nor a replica of the
      * stream can be the reason.
      */
-    public static boolean lagsOnSettledStream(ConsumerState consumer, StreamState stream, ClusterSnapshot snapshot) {
+    static boolean lagsOnSettledStream(ConsumerState consumer, StreamState stream, ClusterSnapshot snapshot) {
         Predicate<Member> isReachable = peer -> Groups.isReachable(peer, snapshot);
         return consumer.isCatchingUp(isReachable)
                 && consumer.members().stream().allMatch(peer -> peer.name() != null && stream.hasMember(peer.name()))

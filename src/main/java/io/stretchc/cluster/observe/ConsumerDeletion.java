@@ -1,0 +1,50 @@
+package io.stretchc.cluster.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The deletion of a durable consumer, which the servers have confirmed to a client.
+ *
+ * @param created identifies the consumer. One that comes back keeps this time, and one that a client creates again gets
+ *     a new one
+ * @param isFollowed whether all later requests in the account were heard. nats-server takes the creation of a consumer
+ *     that exists for an update, so with an unheard request a client can claim one that has come back
+ */
+public record ConsumerDeletion(String account, String stream, String consumer, Instant created, boolean isFollowed) {
+    /** What has become of the deleted consumer. */
+    public enum Outcome {
+        NOT_SEEN_AGAIN,
+        BACK_UNUSED,
+        BACK_IN_USE
+    }
+
+    /** Returns whether the snapshot has the consumer, with a leader. It may be older than the deletion. */
+    public boolean isContradictedBy(ClusterSnapshot snapshot) {
+        return snapshot.stream(account, stream)
+                .flatMap(state -> state.consumer(consumer))
+                .filter(state -> state.live() != null && created.equals(state.created()))
+                .isPresent();
+    }
+
+    /** Asks the leader of the consumer, because another replica may have yet to apply the deletion. */
+    public Outcome readOutcome(ClusterQuery connection, Duration timeout) throws QueryFault {
+        JsonNode info = connection
+                .ask("$JS.API.CONSUMER.INFO." + stream + "." + consumer, "", timeout)
+                .tree();
+        boolean isBack = info.path("cluster").hasNonNull("leader")
+                && StreamReading.parseTime(info.path("created"))
+                        .filter(created::equals)
+                        .isPresent();
+        if (!isBack) {
+            return Outcome.NOT_SEEN_AGAIN;
+        }
+        return ConsumerActivity.findUnused(info).isPresent() ? Outcome.BACK_UNUSED : Outcome.BACK_IN_USE;
+    }
+
+    ConsumerDeletion interrupted() {
+        return new ConsumerDeletion(account, stream, consumer, created, /* isFollowed= */ false);
+    }
+}

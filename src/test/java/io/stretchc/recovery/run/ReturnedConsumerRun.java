@@ -1,0 +1,61 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.observe.ConsumerDeletion;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A run that awaits the moved stream {@code foo}, whose consumer {@code session} has come back after its deletion. */
+final class ReturnedConsumerRun {
+    static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
+
+    final SimulatedRun run = SimulatedRun.of("recover", "2.10.27");
+
+    /** The time of creation that the leader of the consumer reports. The snapshots have that of the deleted one. */
+    Instant createdAtLeader = CREATED;
+
+    int waitingPulls;
+    int rejectedDeletions;
+    int deletionRequests;
+    boolean isDeleted;
+
+    ReturnedConsumerRun() throws Exception {
+        run.runUntil("move-APP-foo");
+        hearDeletion(/* isFollowed= */ true);
+        run.cluster().intercept = (subject, payload) -> switch (subject) {
+            case "$JS.API.CONSUMER.INFO.foo.session" -> Optional.of(describe());
+            case "$JS.API.CONSUMER.DELETE.foo.session" -> Optional.of(delete());
+            default -> Optional.empty();
+        };
+        run.cluster().snapshotFilter =
+                snapshot -> isDeleted ? snapshot : StuckClusters.withFoo(snapshot, ReturnedConsumerRun::withConsumer);
+    }
+
+    void hearDeletion(boolean isFollowed) {
+        run.cluster().consumerDeletions.clear();
+        run.cluster().consumerDeletions.add(new ConsumerDeletion("APP", "foo", "session", CREATED, isFollowed));
+    }
+
+    private String describe() {
+        return isDeleted
+                ? "{\"error\":{\"code\":404,\"err_code\":10014}}"
+                : """
+                {"created":"%s","config":{"durable_name":"session"},"cluster":{"leader":"emea_1"},"num_waiting":%s}""".formatted(createdAtLeader, waitingPulls);
+    }
+
+    private String delete() {
+        deletionRequests++;
+        isDeleted = deletionRequests > rejectedDeletions;
+        return isDeleted ? "{\"success\":true}" : "{\"error\":{\"code\":503,\"err_code\":10008}}";
+    }
+
+    private static StreamState withConsumer(StreamState stream) {
+        ServerName leader = stream.live().leader();
+        ConsumerState.Live position = leader == null ? null : new ConsumerState.Live(leader, 0, 0, 0, 0, 0, 0);
+        var consumer = new ConsumerState("session", /* durable= */ true, 0, "{}", stream.members(), position);
+        return stream.with(stream.members(), List.of(consumer.createdAt(CREATED)), stream.live());
+    }
+}

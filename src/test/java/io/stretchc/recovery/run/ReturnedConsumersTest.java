@@ -1,0 +1,67 @@
+package io.stretchc.recovery.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.repair.defects.Defects;
+import org.junit.jupiter.api.Test;
+
+class ReturnedConsumersTest {
+    private static final String ANNOUNCEMENT = "delete a consumer again";
+
+    @Test
+    void aRejectedDeletionIsJournaledAndRepeated() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.rejectedDeletions = 1;
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isEqualTo(2);
+        assertThat(returned.run.cluster().journal)
+                .filteredOn(Entry.RepairReply.class::isInstance)
+                .map(entry -> ((Entry.RepairReply) entry).detail())
+                .anyMatch(detail -> detail.contains("10008"));
+    }
+
+    @Test
+    void aConsumerThatAClientHasCreatedAgainUnheardIsKept() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.createdAtLeader = ReturnedConsumerRun.CREATED.plusMillis(1);
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isZero();
+    }
+
+    @Test
+    void aConsumerInUseIsKept() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.waitingPulls = 1;
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isZero();
+    }
+
+    @Test
+    void aConsumerThatAClientCanHaveClaimedDuringAnInterruptionIsKept() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.hearDeletion(/* isFollowed= */ false);
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isZero();
+    }
+
+    @Test
+    void onlyAPlanThatMovesStreamsOnAnAffectedVersionAnnouncesTheDeletion() {
+        assertThat(announcementOf("recover", "2.10.27")).contains(ANNOUNCEMENT);
+        assertThat(announcementOf("recover", "2.15.1")).doesNotContain(ANNOUNCEMENT);
+        assertThat(announcementOf("upgrade", "2.10.27")).doesNotContain(ANNOUNCEMENT);
+    }
+
+    private static String announcementOf(String scenario, String version) {
+        return Defects.announce(SimulatedRun.of(scenario, version).setup().plan())
+                .orElseThrow();
+    }
+}
