@@ -160,12 +160,7 @@ final class MetaSnapshotSavedTest {
 
     private static ClusterSnapshot withLog(ClusterSnapshot healthy, ServerState.@Nullable MetaLog log) {
         var view = new ServerState.MetaView(
-                healthy.meta().live().leader(),
-                healthy.meta().size(),
-                0,
-                /* rescue= */ false,
-                log,
-                /* isLogSaved= */ false);
+                healthy.meta().live().leader(), healthy.meta().size(), 0, /* rescue= */ false, log);
         return withView(healthy, view);
     }
 
