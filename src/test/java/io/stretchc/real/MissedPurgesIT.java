@@ -1,0 +1,140 @@
+package io.stretchc.real;
+
+import static io.stretchc.real.StreamCluster.assertSucceeds;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nats.client.Message;
+import io.stretchc.real.FaultyCluster.Shape;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A server stops with purges pending, and skips them. Clients must not read the purged messages from any replica. */
+@Tag("slow")
+@EnabledOnOs(OS.LINUX)
+final class MissedPurgesIT {
+    private static final int FIRST_PORT = 21_950;
+    private static final String STREAM = "FILES";
+    private static final String VICTIM = "n3";
+    private static final int SUBJECTS = 1000;
+
+    /** Only a restart at which the server has skipped a purge proves something, and that is a race. */
+    private static final int MAX_RESTARTS = 20;
+
+    @TempDir
+    Path home;
+
+    @Test
+    void aLeaderThatMissedPurgesIsSavedAndRebuilt() throws Exception {
+        try (var cluster = startCluster();
+                TestClient client = cluster.connectTo("n1")) {
+            for (int restart = 0; restart < MAX_RESTARTS && !isVictimStale(cluster); restart++) {
+                fill(cluster, client);
+                stopWithPurgesPending(cluster, client);
+                cluster.start(VICTIM);
+                awaitAllApplied(cluster);
+            }
+            assertThat(isVictimStale(cluster)).isTrue();
+            cluster.makeLeader(STREAM, VICTIM);
+
+            assertSucceeds(cluster.plan());
+            CommandRun unreviewed =
+                    cluster.stretchc("apply", cluster.lastPlanFile().toString(), "--yes");
+            assertThat(unreviewed.code()).as("%s", unreviewed).isEqualTo(4);
+            assertSucceeds(cluster.applyLastPlan());
+
+            assertOnlyKeptMessagesAreReadable(cluster);
+            assertThat(findSavedBlocks(cluster)).isNotEmpty();
+        }
+    }
+
+    private FaultyCluster startCluster() throws IOException {
+        var cluster = new FaultyCluster(new Shape("2.15.4", 3, FIRST_PORT), home);
+        cluster.declare("{ name: FILES, account: APP, subjects: [\"files.>\"], replicas: 3, deny_delete: true }");
+        cluster.createStream(STREAM, "subjects: [files.>], num_replicas: 3, deny_delete: true");
+        // With a message before them, the purged ones are gaps, as in a bucket.
+        assertThat(cluster.publish("files.kept", 10)).isTrue();
+        return cluster;
+    }
+
+    private static void fill(FaultyCluster cluster, TestClient client) {
+        cluster.makeLeader(STREAM, "n1");
+        cluster.moveMetaLeaderTo("n1");
+        requestForEachSubject(client, number -> "files.purged." + number, number -> "secret");
+        awaitAllApplied(cluster);
+    }
+
+    /** The paused server receives all purges at once, together with the signal to stop. */
+    private static void stopWithPurgesPending(FaultyCluster cluster, TestClient client) throws Exception {
+        ProcessHandle victim = cluster.processOf(VICTIM);
+        signal(victim, "kill -STOP $0");
+        requestForEachSubject(
+                client,
+                number -> "$JS.API.STREAM.PURGE." + STREAM,
+                number -> "{\"filter\":\"files.purged.%d\"}".formatted(number));
+        signal(victim, "kill -CONT $0; sleep 0.0$(($$ % 5 + 1)); kill -TERM $0");
+        victim.onExit().join();
+    }
+
+    private static void signal(ProcessHandle process, String script) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("sh", "-c", script, String.valueOf(process.pid()))
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    private static void requestForEachSubject(
+            TestClient client, IntFunction<String> subject, IntFunction<String> payload) {
+        List<CompletableFuture<Message>> replies = IntStream.range(0, SUBJECTS)
+                .mapToObj(number -> client.connection()
+                        .requestWithTimeout(
+                                subject.apply(number), payload.apply(number).getBytes(UTF_8), ApiClient.TIMEOUT))
+                .toList();
+        assertThat(replies)
+                .noneMatch(reply -> SystemView.parseJson(new String(reply.join().getData(), UTF_8))
+                        .has("error"));
+    }
+
+    /** A replica that has the last message has applied everything before it. */
+    private static void awaitAllApplied(FaultyCluster cluster) {
+        await().until(() -> cluster.publish("files.kept", 10));
+        JsonNode last = cluster.api("STREAM.INFO." + STREAM, "").at("/state/last_seq");
+        await().until(() ->
+                cluster.replicaState(VICTIM, STREAM).path("last_seq").equals(last));
+    }
+
+    private static boolean isVictimStale(FaultyCluster cluster) {
+        return cluster.replicaState(VICTIM, STREAM).path("num_subjects").asInt() > 1;
+    }
+
+    private static void assertOnlyKeptMessagesAreReadable(FaultyCluster cluster) {
+        for (String peer : cluster.peersOf(STREAM)) {
+            cluster.makeLeader(STREAM, peer);
+            JsonNode subjects = cluster.api("STREAM.INFO." + STREAM, "subjects_filter: \">\"")
+                    .at("/state/subjects");
+            assertThat(subjects.fieldNames()).toIterable().as(peer).containsExactly("files.kept");
+        }
+    }
+
+    private List<Path> findSavedBlocks(FaultyCluster cluster) throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files.filter(file -> file.toString().endsWith(".blk"))
+                    .filter(file -> !file.startsWith(cluster.storeOf(VICTIM).resolve("jetstream")))
+                    .filter(file -> home.relativize(file).toString().matches(".*" + VICTIM + ".*/" + STREAM + "/.*"))
+                    .toList();
+        }
+    }
+}
