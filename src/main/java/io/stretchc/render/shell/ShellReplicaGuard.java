@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the replicas of streams before a step of a shell runbook discards or copies one, as {@code apply} does. The
- * shell functions are defined in {@code replicas.sh}.
+ * Checks that the replicas of streams are equal before a step of a shell runbook discards or copies one. The script cannot
+ * tell which of two replicas is right, so it stops or asks at any difference. Its functions are in {@code replicas.sh}.
  */
 public final class ShellReplicaGuard {
     private static final Set<LossEntry.Impact> WITHOUT_QUORUM = EnumSet.of(
@@ -50,11 +50,9 @@ public final class ShellReplicaGuard {
         if (plan.steps().stream().allMatch(step -> select(step).isEmpty())) {
             return "";
         }
-        Stream<StreamId> lossApproved = findListed(loss -> loss.impact().isAboutDamage() && loss.deleted() != null);
         Stream<StreamId> damageAllowed = Stream.concat(
                 findListed(loss -> loss.impact().isAboutDamage()), plan.streamsWithUnconsumedMessagesAtRisk().stream());
-        return "LOSS_APPROVED=" + quoteStreams(lossApproved) + "\n"
-                + "DAMAGE_ALLOWED=" + (isFailover ? "'*'" : quoteStreams(damageAllowed)) + "\n"
+        return "DAMAGE_ALLOWED=" + (isFailover ? "'*'" : quoteStreams(damageAllowed)) + "\n"
                 + PackagedText.read("render/replicas.sh");
     }
 
@@ -62,7 +60,7 @@ public final class ShellReplicaGuard {
     public List<String> renderCheck(Step step) {
         return select(step).stream()
                 .flatMap(selection -> Stream.of(
-                        "readings=",
+                        "readings=0",
                         ShellText.retryLine(
                                 step, "the replicas have the same messages", "replicas_match " + selection)))
                 .toList();
@@ -102,15 +100,8 @@ public final class ShellReplicaGuard {
     private static Optional<String> selectStream(Action action, StreamId stream) {
         String selection =
                 ShellWord.quote("--account=" + stream.account()) + " STREAM=" + ShellText.quoteName(stream.name());
-        Peer removed = action.removedStreamPeer();
-        if (removed != null) {
-            String server =
-                    removed.name() == null ? removed.id() : removed.name().text();
-            return Optional.of(selection + " SERVER=" + ShellText.quoteName(server));
-        }
-        return action.is(Trait.CHANGES_REPLICAS)
-                ? Optional.of(
-                        selection + " REPLICAS=" + action.configuredReplicas().orElse(0))
+        return action.removedStreamPeer() != null || action.is(Trait.CHANGES_REPLICAS)
+                ? Optional.of(selection)
                 : Optional.empty();
     }
 

@@ -35,7 +35,7 @@ final class ShellReplicaGuardTest {
             fail() { echo stops; exit; }
             confirm() { echo asks; exit; }
             all_ours() { cat "reading$round"; }
-            readings=
+            readings=0
             for round in $ROUNDS; do
               replicas_match --accounts $SELECTION && { echo passes; exit; }
             done
@@ -48,55 +48,45 @@ final class ShellReplicaGuardTest {
     /** A state is the message count, the first and the last sequence, each with its growth between two readings. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            idle                       |           | 100 1 100               | 100 1 100               | passes
-            busy log                   |           | 100+50 1 100+50         | 97+50 1 97+50           | passes
-            busy log with a gap        |           | 100+50 1 100+50         | 90+50 1 97+50           | stops
-            lost first block           |           | 90+50 11 100+50         | 100+50 1 100+50         | stops
-            follower far behind        |           | 900+50 1 900+50         | 10+50 1 10+50           | waits
-            new and empty follower     |           | 100 51 150              | 0 0 0                   | waits
-            at its limit               |           | 100 51+50 150+50        | 100 48+50 147+50        | passes
-            at its limit with a gap    |           | 100 51+20 150+20        | 100 41+20 150+20        | stops
-            busy bucket                |           | 20 4+50 100+50          | 20 1+50 97+50           | passes
-            busy bucket that lost keys |           | 20 1 100+50             | 15 1 100+50             | stops
-            growing bucket, lost keys  |           | 20+30 1 100+50          | 15+30 1 99+50           | stops
-            acks in flight             | workqueue | 5+1 96+49 100+50        | 7+1 94+49 100+50        | passes
-            queue that lost work       | workqueue | 80 1 100+50             | 60 1 100+50             | stops
-            queue with an older start  | workqueue | 10 91 100               | 30 71 100               | asks
+            idle                       | 100 1 100               | 100 1 100               | passes
+            busy log                   | 100+50 1 100+50         | 97+50 1 97+50           | passes
+            busy log with a gap        | 100+50 1 100+50         | 90+50 1 97+50           | stops
+            lost first block           | 90+50 11 100+50         | 100+50 1 100+50         | stops
+            different blocks lost      | 90 11 100               | 90 1 100                | stops
+            empty leader               | 0 0 0                   | 100 1 100               | stops
+            missed purge               | 0 101 100               | 30 71 100               | stops
+            at its limit, equal once   | 100 51+50 150+50        | 100 48+51 147+51        | passes
+            at its limit with a gap    | 100 51+20 150+20        | 100 41+20 150+20        | asks
+            busy bucket that lost keys | 20 1 100+50             | 15 1 100+50             | asks
             """)
-    void onlyADifferenceThatActivityCannotExplainStopsAStep(
-            String name, @Nullable String retention, String leader, String follower, String outcome) throws Exception {
-        writeReadings(Objects.requireNonNullElse(retention, "limits"), leader, follower);
+    void onlyEqualReplicasPassWithoutTheOperator(String name, String leader, String follower, String outcome)
+            throws Exception {
+        writeReadings(leader, follower);
 
-        assertThat(compare("STREAM=S REPLICAS=1", "", "")).isEqualTo(outcome);
+        assertThat(compare("STREAM=S", "")).isEqualTo(outcome);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            n1 | STREAM=S REPLICAS=1     | APP/S | ''    | passes
-            n1 | STREAM=S REPLICAS=1     | APP/T | APP/S | stops
-            n2 | STREAM=S REPLICAS=1     | ''    | APP/S | passes
-            n2 | STREAM=S REPLICAS=1     | ''    | *     | passes
-            n1 | STREAM=S REPLICAS=3     | ''    | *     | passes
-            n1 | STREAM=S REPLICAS=3     | ''    | ''    | stops
-            n1 | STREAM=T REPLICAS=1     | ''    | ''    | passes
-            n1 | SERVER=n1               | ''    | APP/S | passes
-            n1 | SERVER=n2               | ''    | APP/S | stops
-            n1 | SERVER=n3               | ''    | ''    | passes
-            n1 | SERVER=n2 STORAGE=memory | ''   | ''    | passes
-            n1 | SERVER=n2 STORAGE=file  | ''    | ''    | stops
+            STREAM=S                 | APP/S | asks
+            STREAM=S                 | *     | asks
+            STREAM=S                 | APP/T | stops
+            STREAM=T                 | ''    | passes
+            SERVER=n2                | ''    | stops
+            SERVER=n3                | ''    | passes
+            SERVER=n2 STORAGE=memory | ''    | passes
+            SERVER=n2 STORAGE=file   | ''    | stops
             """)
-    void damageStopsOnlyAStepThatItAffectsAndThatThePlanDoesNotAllowFor(
-            String damaged, String selection, String lossApproved, String damageAllowed, String outcome)
+    void aDifferenceThatThePlanAllowsForStillNeedsTheOperator(String selection, String damageAllowed, String outcome)
             throws Exception {
-        boolean isLeaderDamaged = damaged.equals("n1");
-        writeReadings("limits", isLeaderDamaged ? "90 1 100" : "100 1 100", isLeaderDamaged ? "100 1 100" : "90 1 100");
+        writeReadings("90 1 100", "100 1 100");
 
-        assertThat(compare(selection, lossApproved, damageAllowed)).isEqualTo(outcome);
+        assertThat(compare(selection, damageAllowed)).isEqualTo(outcome);
     }
 
     @Test
     void aMissingReportIsNoMatch() throws Exception {
-        assertThat(compare("STREAM=S REPLICAS=1", "", "")).isEqualTo("waits");
+        assertThat(compare("STREAM=S", "")).isEqualTo("waits");
     }
 
     @ParameterizedTest
@@ -111,15 +101,15 @@ final class ShellReplicaGuardTest {
                 .containsExactly("move-APP-em2");
     }
 
-    private void writeReadings(String retention, String leader, String follower) throws IOException {
+    private void writeReadings(String leader, String follower) throws IOException {
         for (int round = 0; round < READINGS; round++) {
             Files.writeString(
                     home.resolve("reading" + round),
-                    report("n1", retention, leader, round) + report("n2", retention, follower, round));
+                    report("n1", leader, round) + report("n2", follower, round));
         }
     }
 
-    private static String report(String server, String retention, String state, int round) {
+    private static String report(String server, String state, int round) {
         long[] values = Stream.of(state.split(" ", -1))
                 .map(value -> (value + "+0").split("\\+", -1))
                 .mapToLong(terms -> Long.parseLong(terms[0]) + round * Long.parseLong(terms[1]))
@@ -127,12 +117,12 @@ final class ShellReplicaGuardTest {
         return """
                 {"server":{"name":"%s","host":"h","id":"N"},"data":{"account_details":[{"name":"shop","id":"APP",\
                 "stream_detail":[{"name":"S","created":"","cluster":{"name":"C","leader":"n1",\
-                "replicas":[{"name":"n2","current":true}]},"config":{"name":"S","retention":"%s","max_age":0,\
+                "replicas":[{"name":"n2","current":true}]},"config":{"name":"S","retention":"limits","max_age":0,\
                 "storage":"file"},"state":{"messages":%s,"first_seq":%s,"last_seq":%s}}]}]}}
-                """.formatted(server, retention, values[0], values[1], values[2]);
+                """.formatted(server, values[0], values[1], values[2]);
     }
 
-    private String compare(String selection, String lossApproved, String damageAllowed) throws Exception {
+    private String compare(String selection, String damageAllowed) throws Exception {
         var builder = new ProcessBuilder("sh", "-uc", PackagedText.read("render/replicas.sh") + HARNESS)
                 .directory(home.toFile())
                 .redirectErrorStream(true);
@@ -143,8 +133,6 @@ final class ShellReplicaGuardTest {
                         rounds,
                         "SELECTION",
                         selection,
-                        "LOSS_APPROVED",
-                        lossApproved,
                         "DAMAGE_ALLOWED",
                         damageAllowed));
         try (InputStream output = builder.start().getInputStream()) {
