@@ -8,6 +8,7 @@ import io.stretchc.cluster.observe.RemovalRequests;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.served.Removals.Coverage;
 import io.stretchc.language.topology.ServerName;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -62,7 +63,12 @@ public final class RemovalWatch implements AutoCloseable {
             Dispatcher dispatcher = target.createDispatcher();
             for (RemovalRequests.Kind kind : RemovalRequests.Kind.values()) {
                 dispatcher.subscribe(
-                        kind.subject(), message -> requests.accept(kind, message.getSubject(), clientOf(message)));
+                        kind.subject(),
+                        message -> requests.accept(
+                                kind,
+                                message.getSubject(),
+                                clientOf(message),
+                                new String(message.getData(), StandardCharsets.UTF_8)));
             }
             target.flush(FLUSH_TIMEOUT);
             return Objects.toString(target.getLastError(), "").isEmpty();

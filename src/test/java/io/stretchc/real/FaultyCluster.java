@@ -255,6 +255,25 @@ final class FaultyCluster implements AutoCloseable {
                   cp -a "$STORE.copy/." "$STORE"
                   exec "$@"' sh "%s" -c "$PWD/out/FAULTY/servers/$1.conf" >> "$1.log" 2>&1 < /dev/null &
                 """.formatted(Binaries.of(shape.version())));
+        declareLifecycleScripts(stop, start);
+    }
+
+    /**
+     * Declares lifecycle commands whose stop is left to the test: it creates the file {@code NAME.stopping}, and waits until
+     * the test has deleted it. The restarted server appends to {@code NAME.log}.
+     */
+    void declareStopsByTest() throws IOException {
+        Path stop = Files.writeString(home.resolve("stop.sh"), """
+                touch "$1.stopping"
+                while [ -e "$1.stopping" ]; do sleep 0.1; done
+                """);
+        Path start = Files.writeString(home.resolve("start.sh"), """
+                setsid "%s" -c "$PWD/out/FAULTY/servers/$1.conf" >> "$1.log" 2>&1 < /dev/null &
+                """.formatted(Binaries.of(shape.version())));
+        declareLifecycleScripts(stop, start);
+    }
+
+    private void declareLifecycleScripts(Path stop, Path start) throws IOException {
         String lifecycle = """
                 { kind: command, deploy: [test, -f, "{config}"],
                   stop: [sh, "%s", "{server}"], start: [sh, "%s", "{server}"] }""".formatted(stop, start);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +59,33 @@ final class MissedPurgesIT {
 
             assertOnlyKeptMessagesAreReadable(cluster);
             assertThat(findSavedBlocks(cluster)).isNotEmpty();
+        }
+    }
+
+    @Test
+    void aRestartByApplyLosesNoPurge() throws Exception {
+        try (var cluster = startCluster();
+                TestClient client = cluster.connectTo("n1")) {
+            cluster.declareStopsByTest();
+            Path stopping = home.resolve(VICTIM + ".stopping");
+            boolean hasRepeatedPurges = false;
+            for (int restart = 0; restart < MAX_RESTARTS && !hasRepeatedPurges; restart++) {
+                fill(cluster, client);
+                assertSucceeds(cluster.plan("--restart", "--target", VICTIM));
+                var apply = new FutureTask<>(cluster::applyLastPlan);
+                new Thread(apply).start();
+                await().until(() -> Files.exists(stopping) || apply.isDone());
+                stopWithPurgesPending(cluster, client);
+                Files.delete(stopping);
+
+                assertSucceeds(apply.get());
+                assertThat(isVictimStale(cluster)).as("%s", apply.get()).isFalse();
+                hasRepeatedPurges = Files.readString(Path.of(cluster.lastPlanFile() + ".journal.jsonl"))
+                        .contains("\"repeat_deletions\"");
+            }
+
+            assertThat(hasRepeatedPurges).isTrue();
+            assertOnlyKeptMessagesAreReadable(cluster);
         }
     }
 

@@ -55,7 +55,10 @@ final class RunbookReplicasIT {
             CommandRun stopped = cluster.runLastPlanAsRunbook(natsCli);
 
             assertThat(stopped.code()).as("%s", stopped).isEqualTo(5);
-            assertThat(stopped.out()).contains("APP/LEDGER: n1 starts at sequence 1 and has removed 0; its leader n2", "this step could lose messages");
+            assertThat(stopped.out())
+                    .contains(
+                            "APP/LEDGER: n1 starts at sequence 1 and has removed 0; its leader n2",
+                            "this step could lose messages");
             assertThat(cluster.peersOf("LEDGER")).containsExactly("n1", "n2", "n3");
         }
     }

@@ -1,11 +1,18 @@
 package io.stretchc.cluster.observe;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.served.AssetId;
+import io.stretchc.cluster.served.ClientDeletion;
+import io.stretchc.cluster.served.ClientDeletion.Purge;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.platform.json.JsonText;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Collects the requests with which clients remove streams, consumers and messages. Every account imports the JetStream
@@ -37,6 +44,11 @@ public final class RemovalRequests {
         }
     }
 
+    /** Bounds the memory. A replica that misses a later request fails the verification instead. */
+    private static final int MAX_DELETIONS = 200_000;
+
+    private final Map<AssetId, List<ClientDeletion>> deletions = new HashMap<>();
+    private int deletionCount;
     private final Set<AssetId> deleted = new HashSet<>();
     private final Set<AssetId> reduced = new HashSet<>();
     private final Set<String> purgedAccounts = new HashSet<>();
@@ -46,7 +58,7 @@ public final class RemovalRequests {
      *
      * @param client the value of {@link #CLIENT_HEADER}
      */
-    public synchronized void accept(Kind kind, String subject, String client) {
+    public synchronized void accept(Kind kind, String subject, String client, String payload) {
         List<String> tokens = List.of(subject.split("\\.", -1));
         String last = tokens.get(tokens.size() - 1);
         var info = JsonText.parseOrMissing(client);
@@ -54,14 +66,44 @@ public final class RemovalRequests {
         String account = info.path("svc").asText(info.path("acc").asText());
         switch (kind) {
             case DELETE_STREAM -> deleted.add(AssetId.ofStream(account, last));
-            case PURGE_STREAM, DELETE_MESSAGE, UPDATE_STREAM -> reduced.add(AssetId.ofStream(account, last));
+            case PURGE_STREAM -> addDeletion(AssetId.ofStream(account, last), parsePurge(payload));
+            case DELETE_MESSAGE -> addDeletion(AssetId.ofStream(account, last), parseDeletion(payload));
+            case UPDATE_STREAM -> reduced.add(AssetId.ofStream(account, last));
             case DELETE_CONSUMER, RESET_CONSUMER ->
                 deleted.add(new AssetId(account, tokens.get(tokens.size() - 2), last));
             case PURGE_ACCOUNT -> purgedAccounts.add(last);
         }
     }
 
+    private void addDeletion(AssetId stream, ClientDeletion deletion) {
+        reduced.add(stream);
+        if (deletionCount < MAX_DELETIONS) {
+            deletionCount++;
+            deletions.computeIfAbsent(stream, id -> new ArrayList<>()).add(deletion);
+        }
+    }
+
+    private static ClientDeletion parsePurge(String payload) {
+        JsonNode request = JsonText.parseOrMissing(payload);
+        String filter = request.path("filter").asText();
+        long firstKept = request.path("seq").asLong();
+        return new Purge(filter.isEmpty() ? Purge.ALL_SUBJECTS : filter, firstKept > 1 ? firstKept : Long.MAX_VALUE);
+    }
+
+    private static ClientDeletion parseDeletion(String payload) {
+        JsonNode request = JsonText.parseOrMissing(payload);
+        return new ClientDeletion.Single(
+                request.path("seq").asLong(), !request.path("no_erase").asBoolean());
+    }
+
     public synchronized Removals toRemovals(Removals.Coverage coverage) {
-        return new Removals(coverage, Set.copyOf(deleted), Set.copyOf(reduced), Set.copyOf(purgedAccounts));
+        return new Removals(
+                coverage,
+                Set.copyOf(deleted),
+                Set.copyOf(reduced),
+                Set.copyOf(purgedAccounts),
+                deletions.entrySet().stream()
+                        .collect(Collectors.toUnmodifiableMap(
+                                Map.Entry::getKey, entry -> List.copyOf(entry.getValue()))));
     }
 }

@@ -1,5 +1,7 @@
 package io.stretchc.cluster.served;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -9,9 +11,15 @@ import java.util.Set;
  * @param deleted the streams and consumers that they have deleted or reset
  * @param reduced the streams that they have purged, deleted messages from, or given other limits
  * @param purgedAccounts the accounts all of whose streams were deleted
+ * @param deletions for each stream, its purges and deletions of messages in their order
  */
-public record Removals(Coverage coverage, Set<AssetId> deleted, Set<AssetId> reduced, Set<String> purgedAccounts) {
-    public static final Removals UNKNOWN = new Removals(Coverage.PARTIAL, Set.of(), Set.of(), Set.of());
+public record Removals(
+        Coverage coverage,
+        Set<AssetId> deleted,
+        Set<AssetId> reduced,
+        Set<String> purgedAccounts,
+        Map<AssetId, List<ClientDeletion>> deletions) {
+    public static final Removals UNKNOWN = new Removals(Coverage.PARTIAL, Set.of(), Set.of(), Set.of(), Map.of());
 
     /** Whether a request may have gone unseen since the first reading of the server. */
     public enum Coverage {
@@ -22,7 +30,7 @@ public record Removals(Coverage coverage, Set<AssetId> deleted, Set<AssetId> red
     }
 
     public Removals with(Coverage other) {
-        return new Removals(other, deleted, reduced, purgedAccounts);
+        return new Removals(other, deleted, reduced, purgedAccounts, deletions);
     }
 
     boolean wasDeleted(AssetId asset) {

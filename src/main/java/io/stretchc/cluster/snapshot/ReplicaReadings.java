@@ -125,6 +125,15 @@ public final class ReplicaReadings {
                 .anyMatch(pair -> pair.own.server().equals(stream.live().leader()));
     }
 
+    /** Returns the servers of which the readings so far do not rule out that they lack messages which clients need. */
+    public List<ServerName> findSuspects() {
+        return findDifferingPairs().stream()
+                .filter(pair -> !pair.keepsAcknowledged() && !pair.reversed().keepsAcknowledged())
+                .map(pair -> pair.own.server())
+                .distinct()
+                .toList();
+    }
+
     /**
      * Returns whether a replica has had fewer messages in each reading, and its readings may overlap with those of another
      * only because messages were deleted meanwhile. Readings that begin after the deletion can tell.

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.repair;
 
+import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Member;
@@ -8,6 +9,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,6 +26,9 @@ public interface Probes {
 
     /** Returns whether the run can log in to the account of a stream, which the plan need not mention. */
     boolean hasCredentialsFor(StreamId stream);
+
+    /** Returns the purges and deletions that clients have requested since the first restart of this run, in their order. */
+    Map<StreamId, List<ClientDeletion>> clientDeletions();
 
     /** Returns whether the meta leader has so many changes to apply that a further one would be overtaken. */
     boolean hasMetaBacklog(ClusterSnapshot snapshot);

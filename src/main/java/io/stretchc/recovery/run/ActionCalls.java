@@ -10,7 +10,7 @@ import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.IncompleteReplicas;
+import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -402,8 +402,8 @@ record ActionCalls(
      * An incomplete replica leaves first. A leader leaves last, because it could hand over to the new replica, which may
      * be incomplete too.
      */
-    private static Optional<ServerName> chooseSource(StreamState stream, List<ServerName> sources) {
-        List<ServerName> incomplete = IncompleteReplicas.in(stream);
+    private Optional<ServerName> chooseSource(StreamState stream, List<ServerName> sources) {
+        List<ServerName> incomplete = ReplicaReadings.of(snapshot, stream).findSuspects();
         Set<ServerName> consumerLeaders = stream.consumers().stream()
                 .flatMap(consumer -> Stream.ofNullable(consumer.live()))
                 .map(ConsumerState.Live::leader)

@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamList;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -66,6 +68,18 @@ final class ClusterProbes implements Probes {
     @Override
     public boolean hasCredentialsFor(StreamId stream) {
         return ask(() -> session.setup.cluster().account(stream.account()).isPresent(), false);
+    }
+
+    @Override
+    public Map<StreamId, List<ClientDeletion>> clientDeletions() {
+        var deletions = new TreeMap<StreamId, List<ClientDeletion>>();
+        session.setup
+                .cluster()
+                .removals()
+                .deletions()
+                .forEach(
+                        (stream, requests) -> deletions.put(new StreamId(stream.account(), stream.stream()), requests));
+        return deletions;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.CheckContext;
@@ -17,7 +16,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.ExpectedEndStates;
 import io.stretchc.recovery.simulate.World;
@@ -108,7 +106,6 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                 .filter(this::hasUnavailableOrigin)
                 .map(StreamId::of)
                 .forEach(unrepaired::add);
-        unrepaired.addAll(findIrreplaceableIncompleteReplicas(current, snapshot));
         unrepaired.addAll(StalledMirrors.in(plan, snapshot).streams());
         return expectationIn(snapshot, current)
                 .describeViolations(
@@ -154,21 +151,6 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                         .filter(action -> action.role() != Role.STAND_IN)
                         .anyMatch(action -> server.equals(action.startedServer())
                                 || (action.is(Trait.CONFIGURES_SERVER) && server.equals(action.server())));
-    }
-
-    /**
-     * Finds the streams whose incomplete replicas no other server can take over. The loss report names this risk, and
-     * The repair of incomplete replicas warns of them.
-     */
-    private List<StreamId> findIrreplaceableIncompleteReplicas(ResolvedTopology current, ClusterSnapshot snapshot) {
-        var replacements = new ReplicaReplacements(current, snapshot);
-        return plan.streamsWithUnconsumedMessagesAtRisk().stream()
-                .flatMap(stream -> stream.in(snapshot).stream())
-                .filter(stream -> IncompleteReplicas.in(stream).stream()
-                        .anyMatch(
-                                server -> replacements.findMove(stream, server).isEmpty()))
-                .map(StreamId::of)
-                .toList();
     }
 
     /** A mirror or source cannot follow an origin that stays unavailable until its owner acts. */

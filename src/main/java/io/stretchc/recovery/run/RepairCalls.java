@@ -16,6 +16,7 @@ import io.stretchc.recovery.steps.RepairAction.DeleteEphemeralConsumers;
 import io.stretchc.recovery.steps.RepairAction.DropPeers;
 import io.stretchc.recovery.steps.RepairAction.RecreateConsumers;
 import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
+import io.stretchc.recovery.steps.RepairAction.RepeatDeletions;
 import io.stretchc.recovery.steps.RepairAction.RescaleConsumers;
 import io.stretchc.recovery.steps.RepairAction.ResendConfig;
 import io.stretchc.recovery.steps.RepairAction.RestoreConsumer;
@@ -81,6 +82,12 @@ record RepairCalls(ApplySession session, ClusterSnapshot snapshot)
     @Override
     public Optional<Call> stepDown(StepDown action) {
         return session.actionCalls(snapshot).leaderCalls().stepDown(action);
+    }
+
+    @Override
+    public Optional<Call> repeatDeletions(RepeatDeletions action) {
+        var repeater = new DeletionRepeater(api(), action.stream());
+        return Optional.of(new Call(action.title(), UPDATE_EFFECT_TIME, () -> repeater.repeat(action.deletions())));
     }
 
     /** Another cancellation needs another rejected update. */

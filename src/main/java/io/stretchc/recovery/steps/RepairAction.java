@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
@@ -230,6 +231,19 @@ public non-sealed interface RepairAction extends StreamAction {
         }
     }
 
+    /** Sends the requests of clients again, each only for messages that the leader has removed already. */
+    record RepeatDeletions(StreamId stream, List<ClientDeletion> deletions) implements RepairAction {
+        @Override
+        public String title() {
+            return "Repeat " + Messages.formatCount(deletions.size(), "deletion") + " in " + stream.title();
+        }
+
+        @Override
+        public <R> R dispatch(RepairVisitor<R> visitor) {
+            return visitor.repeatDeletions(this);
+        }
+    }
+
     /** One method for each kind. */
     interface RepairVisitor<R> {
         R resendConfig(ResendConfig action);
@@ -237,6 +251,8 @@ public non-sealed interface RepairAction extends StreamAction {
         R stepDown(StepDown action);
 
         R cancelMove(CancelMove action);
+
+        R repeatDeletions(RepeatDeletions action);
 
         R dropPeers(DropPeers action);
 

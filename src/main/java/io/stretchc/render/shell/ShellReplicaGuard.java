@@ -6,7 +6,6 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.risk.GuardedActions;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;

@@ -32,7 +32,7 @@ class ServedComparisonTest {
     private static final Contents THIRTY = new Contents(30, 1, 30, FIRST, LAST);
     private static final Contents EMPTIED = new Contents(0, 31, 30, null, LAST);
     private static final Logins BOTH = new Logins(Logins.Port.OPEN, List.of("APP", "SYS"));
-    private static final Removals NONE = new Removals(Coverage.COMPLETE, Set.of(), Set.of(), Set.of());
+    private static final Removals NONE = new Removals(Coverage.COMPLETE, Set.of(), Set.of(), Set.of(), Map.of());
 
     private ClusterSnapshot snapshot = ClusterFixture.healthy().snapshot();
     private Removals removals = NONE;
@@ -53,7 +53,7 @@ class ServedComparisonTest {
 
     @Test
     void aDeletedStreamIsNotMissing() {
-        removals = new Removals(Coverage.COMPLETE, Set.of(NOTES), Set.of(), Set.of());
+        removals = new Removals(Coverage.COMPLETE, Set.of(NOTES), Set.of(), Set.of(), Map.of());
         assertThat(compare(served("old", notes(THIRTY)), served("new"))).isEmpty();
     }
 
@@ -70,7 +70,7 @@ class ServedComparisonTest {
                 .findFirst()
                 .orElseThrow();
         var replica = new ServedStream(stream.account(), stream.name(), "", Copies.REPLICATED, THIRTY, List.of());
-        removals = new Removals(Coverage.COMPLETE, Set.of(replica.id()), Set.of(), Set.of());
+        removals = new Removals(Coverage.COMPLETE, Set.of(replica.id()), Set.of(), Set.of(), Map.of());
         assertThat(compare(served("old", replica), served("new"))).containsExactly(Kind.MISSING);
     }
 
@@ -81,13 +81,13 @@ class ServedComparisonTest {
 
     @Test
     void purgedMessagesAreNotLost() {
-        removals = new Removals(Coverage.COMPLETE, Set.of(), Set.of(NOTES), Set.of());
+        removals = new Removals(Coverage.COMPLETE, Set.of(), Set.of(NOTES), Set.of(), Map.of());
         assertThat(compare(notes(THIRTY), notes(EMPTIED))).isEmpty();
     }
 
     @Test
     void aPurgeDoesNotExcuseALowerLastSequence() {
-        removals = new Removals(Coverage.COMPLETE, Set.of(), Set.of(NOTES), Set.of());
+        removals = new Removals(Coverage.COMPLETE, Set.of(), Set.of(NOTES), Set.of(), Map.of());
         assertThat(compare(notes(THIRTY), notes(Contents.NONE))).containsExactly(Kind.LOST);
     }
 
@@ -114,7 +114,7 @@ class ServedComparisonTest {
         var recreated = new ServedStream("APP", "NOTES", "other", Copies.ONLY_ON_DISK, Contents.NONE, List.of());
         assertThat(compare(notes(THIRTY), recreated)).containsExactly(Kind.LOST);
 
-        removals = new Removals(Coverage.COMPLETE, Set.of(NOTES), Set.of(), Set.of());
+        removals = new Removals(Coverage.COMPLETE, Set.of(NOTES), Set.of(), Set.of(), Map.of());
         assertThat(compare(notes(THIRTY), recreated)).isEmpty();
     }
 
@@ -159,7 +159,8 @@ class ServedComparisonTest {
         assertThat(compare(before, notes(THIRTY))).containsExactly(Kind.MISSING);
         assertThat(compare(before, notes(THIRTY).withConsumers(List.of(reader(Position.NONE)))))
                 .containsExactly(Kind.LOST);
-        removals = new Removals(Coverage.COMPLETE, Set.of(new AssetId("APP", "NOTES", "reader")), Set.of(), Set.of());
+        removals = new Removals(
+                Coverage.COMPLETE, Set.of(new AssetId("APP", "NOTES", "reader")), Set.of(), Set.of(), Map.of());
         assertThat(compare(before, notes(THIRTY))).isEmpty();
     }
 

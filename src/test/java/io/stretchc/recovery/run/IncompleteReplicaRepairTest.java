@@ -82,14 +82,13 @@ class IncompleteReplicaRepairTest {
     }
 
     @Test
-    void aReplicaThatNoServerCanTakeOverIsAWarning() throws Exception {
+    void aReplicaThatNoServerCanTakeOverFailsTheVerification() throws Exception {
         var interest = new InterestStreamRun(ON_ALL_SERVERS_OF_ITS_PLACEMENT);
         interest.hasDiscarded = interest.peerInUs()::equals;
 
         interest.run.runToEnd();
 
         assertThat(interest.repairs()).isEmpty();
-        assertThat(interest.run.violations()).isEmpty();
-        assertThat(interest.run.printedLines).anyMatch(line -> line.contains("Warning: `APP/foo`"));
+        assertThat(interest.run.violations()).singleElement().asString().contains("IV209", "APP/foo");
     }
 }

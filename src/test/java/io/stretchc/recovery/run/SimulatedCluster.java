@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -508,6 +509,6 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     @Override
     public Removals removals() {
-        return new Removals(Removals.Coverage.PARTIAL, Set.copyOf(deletedByClients), Set.of(), Set.of());
+        return new Removals(Removals.Coverage.PARTIAL, Set.copyOf(deletedByClients), Set.of(), Set.of(), Map.of());
     }
 }

@@ -12,11 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -104,8 +102,7 @@ final class ShellReplicaGuardTest {
     private void writeReadings(String leader, String follower) throws IOException {
         for (int round = 0; round < READINGS; round++) {
             Files.writeString(
-                    home.resolve("reading" + round),
-                    report("n1", leader, round) + report("n2", follower, round));
+                    home.resolve("reading" + round), report("n1", leader, round) + report("n2", follower, round));
         }
     }
 
@@ -127,14 +124,7 @@ final class ShellReplicaGuardTest {
                 .directory(home.toFile())
                 .redirectErrorStream(true);
         String rounds = IntStream.range(0, READINGS).mapToObj(String::valueOf).collect(Collectors.joining(" "));
-        builder.environment()
-                .putAll(Map.of(
-                        "ROUNDS",
-                        rounds,
-                        "SELECTION",
-                        selection,
-                        "DAMAGE_ALLOWED",
-                        damageAllowed));
+        builder.environment().putAll(Map.of("ROUNDS", rounds, "SELECTION", selection, "DAMAGE_ALLOWED", damageAllowed));
         try (InputStream output = builder.start().getInputStream()) {
             return new String(output.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

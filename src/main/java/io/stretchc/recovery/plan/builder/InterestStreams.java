@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.Plan;
@@ -14,7 +13,7 @@ import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports the consumers of interest streams that get new replicas, which can be {@link IncompleteReplicas}. */
+/** Reports the consumers of interest streams that get new replicas, which can be incomplete. */
 record InterestStreams(PlanningContext context, Scenario scenario, ProjectedState projected) {
     /**
      * Includes streams that are empty now, because they can have messages when the plan is applied. A failover also

@@ -150,7 +150,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
                 .findMove(stream.state(), damage.damaged().get(0));
     }
 
-    /** The new replica of an interest stream can be {@linkplain IncompleteReplicas incomplete} too. */
+    /** The new replica of an interest stream can be incomplete too. */
     private boolean isMoveRisky(StreamAssessment stream) {
         boolean canResetConsumers = context.isMoveUnreliable(1)
                 && stream.state().consumers().stream()

@@ -14,6 +14,7 @@ public final class Defects {
     /** At one step, an earlier defect is repaired first. */
     public static final List<Defect> ALL = List.of(
             new UnjoinedServer(),
+            new MissedDeletions(),
             new StalledLeader(),
             new DroppedNewPeer(),
             new MoveToLostServers(),

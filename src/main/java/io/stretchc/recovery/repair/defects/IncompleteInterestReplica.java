@@ -1,10 +1,10 @@
 package io.stretchc.recovery.repair.defects;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.IncompleteReplicas;
+import io.stretchc.cluster.snapshot.ComparedReplicas;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.repair.Defect;
@@ -12,7 +12,9 @@ import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Stopwatch;
+import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.RepairAction.StepDown;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -30,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A new replica of an interest stream has discarded unconsumed messages (2.12.15, 2.15.4). The final verification moves
- * such a replica to another server, which copies the stream again. A complete replica never moves.
+ * such a replica to another server, which copies the stream again. A complete replica never moves. If no server can
+ * take it, the verification fails, and the next plan repairs the stream.
  */
 final class IncompleteInterestReplica extends Defect {
 
@@ -91,26 +94,14 @@ final class IncompleteInterestReplica extends Defect {
             }
         }
 
-        @Override
-        public Optional<String> describeRemaining() {
-            List<String> streams = comparisons.values().stream()
-                    .filter(comparison -> !comparison.incomplete.isEmpty())
-                    .map(comparison -> site.plan().displayName(comparison.id))
-                    .toList();
-            return streams.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
-                Warning: %s [has|have] replicas that lack unconsumed messages, and no other server could take them
-                over. The messages are lost if such a replica becomes a leader. `stretchc status` shows the
-                repair.""", streams));
-        }
-
         /** The next call concerns another stream, so it need not wait for the effect of this one. */
         @Override
         public List<Repair> detect(ClusterSnapshot snapshot) {
             observe(snapshot);
             return comparisons.values().stream()
-                    .filter(comparison -> comparison.dueMove != null)
+                    .filter(comparison -> comparison.dueAction != null)
                     .map(comparison -> Repair.of(
-                                    "a replica lacks unconsumed messages", Objects.requireNonNull(comparison.dueMove))
+                                    "a replica lacks unconsumed messages", Objects.requireNonNull(comparison.dueAction))
                             .withEffectTime(Duration.ZERO))
                     .toList();
         }
@@ -118,13 +109,12 @@ final class IncompleteInterestReplica extends Defect {
         @Override
         public void beforeRemedy(Repair remedy) {
             Objects.requireNonNull(comparisons.get(remedy.actions().get(0).stream()))
-                    .beginMove();
+                    .begin();
         }
 
         /** The comparison of one stream. It is open until the replicas match, or nothing more can be done. */
         private final class Comparison {
             private final StreamId id;
-            private final Stopwatch sinceBaseline = site.startStopwatch();
             private final Stopwatch sinceMove = site.startStopwatch();
 
             /** The peers whose replica is older than any repair. */
@@ -132,9 +122,7 @@ final class IncompleteInterestReplica extends Defect {
 
             private boolean isOpen = true;
             private int retries;
-            private List<ServerName> incomplete = List.of();
-            private @Nullable StreamState baseline;
-            private @Nullable MoveReplica dueMove;
+            private @Nullable Action dueAction;
             private @Nullable ServerName leavingPeer;
 
             Comparison(StreamId id) {
@@ -142,24 +130,26 @@ final class IncompleteInterestReplica extends Defect {
             }
 
             void observe(ClusterSnapshot snapshot) {
-                dueMove = null;
+                dueAction = null;
                 StreamState stream = id.in(snapshot).orElse(null);
-                if (stream == null || isMoving(stream)) {
-                    baseline = null;
+                boolean isComparable = stream != null
+                        && !isMoving(stream)
+                        && ComparedReplicas.of(snapshot, stream).isPresent();
+                Optional<ReplicaDamage> damage = Optional.ofNullable(stream)
+                        .filter(state -> isComparable)
+                        .flatMap(state -> ReplicaDamage.find(snapshot, state))
+                        .filter(found -> !found.lackingServers().isEmpty());
+                boolean isConfirmed = site.hasLasted(id, damage.isPresent(), CONFIRMATION_DELAY);
+                if (stream != null && leavingPeer == null) {
+                    stream.members()
+                            .forEach(peer -> Stream.ofNullable(peer.name()).forEach(originalPeers::add));
+                }
+                if (!isComparable) {
                     isOpen = stream != null && !sinceMove.exceeds(MOVE_TIMEOUT);
-                    return;
-                }
-                if (baseline == null) {
-                    restartBaseline(stream);
-                }
-                List<ServerName> suspects = IncompleteReplicas.between(baseline == null ? stream : baseline, stream);
-                if (suspects.isEmpty()) {
-                    incomplete = List.of();
-                    isOpen = false;
-                    restartBaseline(stream);
-                } else if (sinceBaseline.exceeds(CONFIRMATION_DELAY)) {
-                    incomplete = suspects;
-                    decideMove(stream, snapshot);
+                } else if (isConfirmed) {
+                    decide(damage.orElseThrow(), snapshot);
+                } else {
+                    isOpen = damage.isPresent();
                 }
             }
 
@@ -170,40 +160,35 @@ final class IncompleteInterestReplica extends Defect {
                         || stream.members().size() > stream.config().replicas();
             }
 
-            private void restartBaseline(StreamState stream) {
-                baseline = stream;
-                sinceBaseline.restart();
-                if (leavingPeer == null) {
-                    stream.members()
-                            .forEach(peer -> Stream.ofNullable(peer.name()).forEach(originalPeers::add));
+            /** New replicas copy from the leader, so a complete one must lead first. */
+            private void decide(ReplicaDamage damage, ClusterSnapshot snapshot) {
+                if (damage.lacksCompleteLeader()) {
+                    isOpen = site.probes().hasCredentialsFor(id) && !sinceMove.exceeds(MOVE_TIMEOUT);
+                    dueAction = isOpen ? new StepDown(id, "", damage.completeServers()) : null;
+                    return;
                 }
-            }
-
-            /** An incomplete leader moves first, because new replicas copy from the leader. */
-            private void decideMove(StreamState stream, ClusterSnapshot snapshot) {
-                ServerName source = incomplete.stream()
-                        .min(Comparator.comparing((ServerName server) ->
-                                        !server.equals(stream.live().leader()))
-                                .thenComparing(server -> !originalPeers.contains(server)))
+                ServerName source = damage.lackingServers().stream()
+                        .min(Comparator.comparing(server -> !originalPeers.contains(server)))
                         .orElseThrow();
                 boolean isRetry = !originalPeers.contains(source);
                 Optional<MoveReplica> move = new ReplicaReplacements(site.topology(), snapshot)
-                        .findMove(stream, source)
+                        .findMove(damage.stream(), source)
                         .filter(found -> !isRetry || retries < MAX_RETRIES);
                 isOpen = move.isPresent();
                 if (!isRetry || sinceMove.exceeds(RETRY_DELAY)) {
-                    dueMove = move.orElse(null);
+                    dueAction = move.orElse(null);
                 }
             }
 
-            void beginMove() {
-                leavingPeer = dueMove == null ? null : dueMove.sources().get(0);
-                if (!originalPeers.remove(leavingPeer)) {
-                    retries++;
+            void begin() {
+                if (dueAction instanceof MoveReplica move) {
+                    leavingPeer = move.sources().get(0);
+                    if (!originalPeers.remove(leavingPeer)) {
+                        retries++;
+                    }
+                    sinceMove.restart();
                 }
-                dueMove = null;
-                baseline = null;
-                sinceMove.restart();
+                dueAction = null;
             }
         }
     }
