@@ -343,21 +343,15 @@ placed() {
     }
     END { exit !found }'
 }
-LOSS_APPROVED=''
 DAMAGE_ALLOWED='*'
-# replica_pairs NAME=VALUE...: reads the reports of the servers. For each two replicas of a stream with a leader, prints
-# the stream, what removes its messages, and of both: the server, its message count, and its first and last sequence.
+# unequal_replicas NAME=VALUE...: reads the reports of the servers. Prints a line for each stream with a leader whose
+# replicas do not report the same first sequence and the same number of removed messages, or are ahead of the leader.
 #   STREAM    only this stream; otherwise those with a replica on SERVER, and of them only those with this STORAGE
-#   SERVER    the server whose replica the step discards
-#   REPLICAS  the number of replicas after the step, if it scales the stream
-# The streams in LOSS_APPROVED are left out. For those in DAMAGE_ALLOWED, only the leader must be complete, and only if
-# the step discards another replica.
-replica_pairs() {
-  env STREAM= SERVER= STORAGE= REPLICAS= LOSS_APPROVED="$LOSS_APPROVED" DAMAGE_ALLOWED="$DAMAGE_ALLOWED" "$@" awk '
+unequal_replicas() {
+  env STREAM= SERVER= STORAGE= "$@" awk '
     function after(from, key, at) { return (at = index(from, key)) ? substr(from, at + length(key)) : "" }
     function text(from, key) { from = after(from, "\"" key "\":\""); return match(from, /^([^"\\]|\\.)*/) ? substr(from, 1, RLENGTH) : "" }
-    function number(from, key) { return sprintf("%.0f", after(from, "\"" key "\":") + 0) }
-    function listed(list, id) { return list == "*" || index("\n" list "\n", "\n" id "\n") }
+    function number(from, key) { return after(from, "\"" key "\":") + 0 }
     {
       server = text($0, "name")
       gsub(/[{]"name":"([^"\\]|\\.)*","(id":|created":|cluster":[{])/, "\n&")
@@ -367,77 +361,50 @@ replica_pairs() {
         if (state == "") { account = text(part[i], "id"); continue }
         if (ENVIRON["STREAM"] != "" && text(part[i], "name") != ENVIRON["STREAM"]) continue
         id = account "/" text(part[i], "name")
-        replica[id, server] = server "\t" number(state, "messages") "\t" number(state, "first_seq") "\t" number(state, "last_seq")
+        messages = number(state, "messages"); last = number(state, "last_seq")
+        replica[id, server] = sprintf("starts at sequence %.0f and has removed %.0f", messages ? number(state, "first_seq") : last + 1, last - messages)
+        end[id, server] = last
         holders[id] = holders[id] "\t" server
         if (text(part[i], "leader") == server) { leader[id] = server; report[id] = part[i] }
       }
     }
     END {
       for (id in leader) {
-        on_server = (id, ENVIRON["SERVER"]) in replica
-        if (ENVIRON["STREAM"] == "" && !on_server || listed(ENVIRON["LOSS_APPROVED"], id)) continue
+        if (ENVIRON["STREAM"] == "" && !((id, ENVIRON["SERVER"]) in replica)) continue
         if (ENVIRON["STORAGE"] != "" && text(report[id], "storage") != ENVIRON["STORAGE"]) continue
-        count = 0
         for (i = split(holders[id], holder, "\t"); i > 1; i--) {
-          if (holder[i] == leader[id] || index(report[id], "{\"name\":\"" holder[i] "\",\"current\":")) peer[++count] = holder[i]
-        }
-        discards = ENVIRON["SERVER"] != "" ? on_server && leader[id] != ENVIRON["SERVER"] : ENVIRON["REPLICAS"] + 0 < count
-        removal = "limits"
-        if (report[id] ~ /"max_age":[1-9]|"allow_msg_ttl":true/) removal = "expiry"
-        if (report[id] ~ /"retention":"(workqueue|interest)"/) removal = "acks"
-        for (i = 1; i <= count; i++) {
-          if (listed(ENVIRON["DAMAGE_ALLOWED"], id) && !(discards && peer[i] == leader[id])) continue
-          for (j = 1; j <= count; j++) if (i != j) print id "\t" removal "\t" replica[id, peer[i]] "\t" replica[id, peer[j]]
+          if (!index(report[id], "{\"name\":\"" holder[i] "\",\"current\":")) continue
+          if (end[id, holder[i]] > end[id, leader[id]]) print id "\t" holder[i] " is ahead of its leader " leader[id]
+          else if (replica[id, holder[i]] != replica[id, leader[id]])
+            print id "\t" holder[i] " " replica[id, holder[i]] "; its leader " leader[id] " " replica[id, leader[id]]
         }
       }
       exit NR == 0
     }'
 }
-# judge_pairs: reads the pairs of several readings, each of which begins with an empty line. Healthy replicas pass through
-# the same states, so one lacks messages only if every reading of it is worse than every reading of another. Fails with 1
-# while that is undecided, with 2 if it is confirmed, and with 3 if acknowledgements could explain it.
-judge_pairs() {
-  awk -F '\t' '
-    function always_above(measure, own, other) {
-      if (!((pair, measure) in least) || own < least[pair, measure]) least[pair, measure] = own
-      if (!((pair, measure) in most) || other > most[pair, measure]) most[pair, measure] = other
-      return least[pair, measure] > most[pair, measure]
-    }
-    function gaps(messages, first, last) { return messages ? last - first + 1 - messages : 0 }
-    !NF { undecided = 0; lacking = unacknowledged = ""; next }
-    {
-      pair = $1 FS $3 FS $7
-      worse = always_above("removed", $6 - $4, $10 - $8) + always_above("fewer", -$4, -$8)
-      worse += always_above("gaps", gaps($4, $5, $6), gaps($8, $9, $10)) && ($5 >= $9 || $4 <= $8)
-      # In a bucket that grows, each sequence by which the other replica is ahead may be a new message.
-      surplus = $2 == "limits" && gaps($8, $9, $10) ? $8 - $4 - ($10 > $6 ? $10 - $6 : 0) : 0
-      worse += always_above("surplus", surplus, 0)
-      catching_up = always_above("behind", -$6, -$10) + always_above("ahead", $6, $10)
-      if (!worse || !$8) next
-      if (catching_up || ++confirmations[pair] < 8) { undecided = 1; next }
-      found = sprintf("   %s: %s has %s messages, sequences %s to %s; %s has %s messages, sequences %s to %s.\n", $1, $3, $4, $5, $6, $7, $8, $9, $10)
-      if ($2 == "acks" && $5 > $9) unacknowledged = unacknowledged found; else lacking = lacking found
-    }
-    END {
-      if (undecided && lacking == "") exit 1
-      printf "%s%s", lacking, unacknowledged
-      exit lacking != "" ? 2 : unacknowledged != "" ? 3 : 0
-    }'
-}
-# replicas_match OPTION NAME=VALUE...: adds a reading of the accounts that OPTION selects to `readings`, and succeeds
-# once they show that no replica lacks messages. It stops the script if one does
+# replicas_match OPTION NAME=VALUE...: takes a reading of the accounts that OPTION selects, and succeeds once each stream
+# has had equal replicas in one. The script never judges a difference: after eight readings, it stops at one that has not
+# changed and that the plan does not allow for, and leaves any other to stretchc and the operator
 replicas_match() {
   option=$1; shift
-  reading=$(all_ours "$option" --streams --config --limit=1000000 | replica_pairs "$@") || return 1
-  readings=$(printf '%s\n\n%s' "$readings" "$reading")
-  [ -n "$reading" ] || return 0
-  printf '%s\n' "$readings" | judge_pairs
-  case $? in
-    0) return 0 ;;
-    2) fail 'this step could lose messages, because a replica lacks some. It was not performed. Create a new plan: it repairs the stream first, or lists these messages as data at risk' ;;
-    3) confirm 'consumers have acknowledged the messages before the later first sequence' 'See `nats consumer report`. If not, this step could lose them: stop, and create a new plan.' ;;
-    *) return 1 ;;
-  esac
+  reading=$(all_ours "$option" --streams --config --limit=1000000 | unequal_replicas "$@") || return 1
+  [ "$readings" -gt 0 ] || { unequal=$reading; unchanged=$reading; }
+  readings=$((readings + 1))
+  unequal=$(printf '%s\n' "$reading" | of_streams 1 "$unequal")
+  unchanged=$(printf '%s\n' "$reading" | grep -xF -e "$unchanged")
+  [ -n "$unequal" ] || return 0
+  [ "$readings" -ge 8 ] || return 1
+  printf '%s\n' "$unequal" | awk -F '\t' '{ print "   " $1 ": " $2 "." }'
+  if [ "$DAMAGE_ALLOWED" != '*' ] && [ -n "$(printf '%s\n' "$unchanged" | of_streams 0 "$DAMAGE_ALLOWED")" ]; then
+    fail 'this step could lose messages or bring deleted ones back, because replicas differ. It was not performed. Create a new plan: it repairs the stream first, or lists these messages as data at risk'
+  fi
+  confirm '`stretchc status` reports no difference between these replicas, other than what the plan lists as data at risk' 'If it does, this step could lose messages: stop, and create a new plan.'
+}
+# of_streams 1|0 LINES: keeps the lines whose stream begins one of the given lines (1), or none of them (0)
+of_streams() {
+  WANTED=$1 LINES_OF_STREAMS=$2 awk -F '\t' '
+    BEGIN { for (i = split(ENVIRON["LINES_OF_STREAMS"], line, "\n"); i; i--) { split(line[i], field, "\t"); listed[field[1]] = 1 } }
+    NF && ($1 in listed) == ENVIRON["WANTED"]'
 }
 
 # census: Checks that the expected servers are up before any change is made.
@@ -510,8 +477,8 @@ if begin move-APP-em2 'Move stream APP/em2 to placement dc:2'; then
     await 60 'the meta group has one leader and a quorum' holds
     holds() { held_by emea_2 5 APP em2; }
     await 60 '`emea_2` has a replica of `APP/em2` up to sequence 5' holds
-    readings=
-    await 60 'the replicas have the same messages' replicas_match --account=APP STREAM=em2 REPLICAS=0
+    readings=0
+    await 60 'the replicas have the same messages' replicas_match --account=APP STREAM=em2
     await 60 'Move stream APP/em2 to placement dc:2' keeping_metadata --context=APP em2 nats stream edit -f --tag=dc:2 --metadata=stretchc.former_tags=ha:2 --metadata=stretchc.given_tags=dc:2 --context=APP em2
   fi
   holds() { placed '"dc:2"' APP em2; }

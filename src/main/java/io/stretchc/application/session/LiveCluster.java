@@ -104,6 +104,11 @@ public final class LiveCluster implements AutoCloseable {
         return new FlowProbe(system, accounts, Timeouts.DEFAULT).probe(probed);
     }
 
+    /** Returns the connection to the system account. */
+    ClusterQuery system() {
+        return system;
+    }
+
     /** Reads the ends of the streams of a snapshot again. */
     Map<ClusterSnapshot.Group, StreamEnds> readEnds(ClusterSnapshot snapshot) throws QueryFault {
         return new FlowProbe(system, accounts, Timeouts.DEFAULT).readEnds(snapshot);

@@ -14,9 +14,9 @@ import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Stopwatch;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.MoveReplica;
-import io.stretchc.recovery.steps.RepairAction.StepDown;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.Comparator;
@@ -123,6 +123,10 @@ final class IncompleteInterestReplica extends Defect {
             private boolean isOpen = true;
             private int retries;
             private @Nullable Action dueAction;
+
+            /** The peer that the due action moves; null if it moves none. */
+            private @Nullable ServerName duePeer;
+
             private @Nullable ServerName leavingPeer;
 
             Comparison(StreamId id) {
@@ -131,6 +135,7 @@ final class IncompleteInterestReplica extends Defect {
 
             void observe(ClusterSnapshot snapshot) {
                 dueAction = null;
+                duePeer = null;
                 StreamState stream = id.in(snapshot).orElse(null);
                 boolean isComparable = stream != null
                         && !isMoving(stream)
@@ -164,7 +169,7 @@ final class IncompleteInterestReplica extends Defect {
             private void decide(ReplicaDamage damage, ClusterSnapshot snapshot) {
                 if (damage.lacksCompleteLeader()) {
                     isOpen = site.probes().hasCredentialsFor(id) && !sinceMove.exceeds(MOVE_TIMEOUT);
-                    dueAction = isOpen ? new StepDown(id, "", damage.completeServers()) : null;
+                    dueAction = isOpen ? new MoveStreamLeader(id, damage.completeServers()) : null;
                     return;
                 }
                 ServerName source = damage.lackingServers().stream()
@@ -177,12 +182,13 @@ final class IncompleteInterestReplica extends Defect {
                 isOpen = move.isPresent();
                 if (!isRetry || sinceMove.exceeds(RETRY_DELAY)) {
                     dueAction = move.orElse(null);
+                    duePeer = source;
                 }
             }
 
             void begin() {
-                if (dueAction instanceof MoveReplica move) {
-                    leavingPeer = move.sources().get(0);
+                if (duePeer != null) {
+                    leavingPeer = duePeer;
                     if (!originalPeers.remove(leavingPeer)) {
                         retries++;
                     }

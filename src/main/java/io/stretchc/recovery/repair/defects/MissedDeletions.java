@@ -17,9 +17,10 @@ import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Stopwatch;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RepairAction.RepeatDeletions;
-import io.stretchc.recovery.steps.RepairAction.StepDown;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -142,7 +143,7 @@ final class MissedDeletions extends Defect {
                             .filter(server -> !restarted.contains(server))
                             .toList());
             if (!trusted.isEmpty() && !trusted.contains(watched.stream().live().leader())) {
-                return Optional.of(new StepDown(watched.id(), "", trusted));
+                return Optional.of(new MoveStreamLeader(watched.id(), trusted));
             }
             List<ClientDeletion> deletions = stale.isPresent() ? watched.deletions() : findDuringStep(watched);
             return Optional.of(new RepeatDeletions(
@@ -152,8 +153,9 @@ final class MissedDeletions extends Defect {
         @Override
         public void beforeRemedy(Repair remedy) {
             remedy.actions().stream()
-                    .filter(RepeatDeletions.class::isInstance)
-                    .forEach(action -> attempts.merge(((RepeatDeletions) action).stream(), 1, Integer::sum));
+                    .filter(action -> !action.is(Trait.MOVES_LEADER))
+                    .flatMap(action -> Stream.ofNullable(action.stream()))
+                    .forEach(stream -> attempts.merge(stream, 1, Integer::sum));
         }
 
         /** Returns whether the restarted server may have missed a request of this step, and they can be repeated. */
