@@ -51,7 +51,7 @@ final class StaleConsumerLogIT {
         }
     }
 
-    private static void leaveStaleLogOnThirdServer(FaultyCluster cluster) throws IOException {
+    static void leaveStaleLogOnThirdServer(FaultyCluster cluster) throws IOException {
         await().untilAsserted(() -> assertThat(findFollowersBehind(cluster)).isEmpty());
         String group = groupOf(cluster).path("raft_group").asText();
         List.of("n3", "n2", "n1").forEach(cluster::kill);

@@ -77,9 +77,24 @@ public final class LiveSource implements AutoCloseable {
         ClusterSnapshot snapshot = first.snapshot();
         boolean isOutage = snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup();
         if (isOutage || !HealthChecks.needsSecondSnapshot(topology, snapshot)) {
-            return withCertificateFiles(withClientUsage(withMessageFlow(first)));
+            return withDefects(withCertificateFiles(withClientUsage(withMessageFlow(first))));
         }
-        return withCertificateFiles(withClientUsage(withMessageFlow(survey().after(snapshot))));
+        return withDefects(withCertificateFiles(withClientUsage(withMessageFlow(survey().after(snapshot)))));
+    }
+
+    /** Adds to the latest survey the defects that have a repair, and that last. An outage is not prolonged by that. */
+    public Survey withDefects(Survey survey) throws QueryFault {
+        ClusterSnapshot snapshot = survey.snapshot();
+        if (snapshot.meta().live().leader() == null) {
+            return survey;
+        }
+        try {
+            return survey.withDefects(
+                    new DefectSearch(Objects.requireNonNull(session).cluster(), topology).find(snapshot));
+        } catch (QueryFault e) {
+            close();
+            throw e;
+        }
     }
 
     private Survey withClientUsage(Survey survey) throws QueryFault {

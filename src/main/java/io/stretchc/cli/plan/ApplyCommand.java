@@ -76,7 +76,8 @@ public final class ApplyCommand extends AbstractCommand {
 
     @Option(
             names = "--exact",
-            description = "Run only the listed steps. Refuse the plan if the cluster has changed since it was created.")
+            description =
+                    "Run only the listed steps, and no repair. Refuse the plan if the cluster has changed since it was created.")
     private boolean exact;
 
     @Option(

@@ -183,7 +183,8 @@ public final class VerifyCommand extends AbstractCommand {
                 if (source.isLive()) {
                     snapshot = scope.apply(
                             live.withCertificates(live.withMessageFlow(survey).snapshot(), declared.hosts()));
-                    context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations);
+                    context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations)
+                            .withDefects(live.withDefects(survey).defects());
                     findings = HealthChecks.evaluateInvariants(context);
                 }
                 var all = new ArrayList<>(findings);

@@ -33,7 +33,8 @@ public record CheckContext(
         ConfigComparison configurations,
         MembershipView membership,
         DeclaredStreamIndex declaredStreams,
-        UnloadedReplicas unloaded) {
+        UnloadedReplicas unloaded,
+        List<KnownDefect> defects) {
     /** Derives the census, the membership and the declared streams. */
     public CheckContext(
             ResolvedTopology topology,
@@ -50,7 +51,23 @@ public record CheckContext(
                 configurations,
                 new MembershipView(topology.backbone(), snapshot.withMemberNames(topology.everyName())),
                 new DeclaredStreamIndex(topology),
-                new UnloadedReplicas(snapshot.withMemberNames(topology.everyName())));
+                new UnloadedReplicas(snapshot.withMemberNames(topology.everyName())),
+                List.of());
+    }
+
+    /** Returns this context with the defects that further observations have confirmed. */
+    public CheckContext withDefects(List<KnownDefect> confirmed) {
+        return new CheckContext(
+                topology,
+                snapshot,
+                census,
+                previous,
+                baseline,
+                configurations,
+                membership,
+                declaredStreams,
+                unloaded,
+                confirmed);
     }
 
     ClusterModel declaredCluster() {

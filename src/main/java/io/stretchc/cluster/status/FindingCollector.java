@@ -32,8 +32,10 @@ record FindingCollector(
     static final String META_GROUP = "meta group";
     static final String SERVERS = "servers";
 
+    /** Begins with the defects that the context knows. */
     FindingCollector(CheckContext context) {
         this(context, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new EnumMap<>(Invariant.class));
+        context.defects().forEach(defect -> defect.reportTo(this));
     }
 
     /** Formats like {@link Messages#format}, and writes a list of {@link Member}s as their sorted names. */

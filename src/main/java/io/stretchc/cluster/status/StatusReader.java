@@ -115,8 +115,9 @@ public final class StatusReader {
 
     private static StatusInputs collectInputs(
             ResolvedTopology topology, Survey survey, @Nullable ClusterSnapshot baseline, Guidance guidance) {
-        var context =
-                new CheckContext(topology, survey.snapshot(), survey.previous(), baseline, ConfigComparison.UNKNOWN);
+        var context = new CheckContext(
+                        topology, survey.snapshot(), survey.previous(), baseline, ConfigComparison.UNKNOWN)
+                .withDefects(survey.defects());
         List<Problem> problems = HealthChecks.findProblems(context);
         List<ServerStatus> servers = serverStatuses(context);
         IntendedState intended = IntendedState.of(context, guidance.removedServers());
@@ -171,6 +172,7 @@ public final class StatusReader {
                 || !inputs.membership().unreachable().isEmpty()) {
             next.addAll(guidance.steps());
         }
+        survey.defects().forEach(defect -> defect.nextStep().ifPresent(next::add));
         new ManualActionAdvisor(inputs, commandSuffix, next).addSteps();
         if (guidance.steps().isEmpty() || inputs.hasNoDegradingProblem()) {
             ConfinedStreams.of(inputs).nextStep(commandSuffix).ifPresent(next::add);

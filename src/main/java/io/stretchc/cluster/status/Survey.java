@@ -18,26 +18,32 @@ import org.jspecify.annotations.Nullable;
  * @param partitions never empty; the first is that of the server to which the command connected
  * @param unqueried servers outside these partitions that accept connections, but could not be queried
  * @param previous a snapshot from moments before, which shows whether a stream is idle; null if there is none
+ * @param defects those that further observations have confirmed
  */
 public record Survey(
         ResolvedTopology topology,
         List<Partition> partitions,
         List<Unqueried> unqueried,
-        @Nullable ClusterSnapshot previous) {
+        @Nullable ClusterSnapshot previous,
+        List<KnownDefect> defects) {
     public Survey(ResolvedTopology topology, List<Partition> partitions, List<Unqueried> unqueried) {
-        this(topology, partitions, unqueried, null);
+        this(topology, partitions, unqueried, null, List.of());
+    }
+
+    public Survey withDefects(List<KnownDefect> confirmed) {
+        return new Survey(topology, partitions, unqueried, previous, confirmed);
     }
 
     /** Returns this survey together with a snapshot that was taken moments before it. */
     public Survey after(ClusterSnapshot earlier) {
-        return new Survey(topology, partitions, unqueried, earlier);
+        return new Survey(topology, partitions, unqueried, earlier, defects);
     }
 
     /** Returns this survey with a later state of the partition to which the command connected. */
     public Survey withConnected(ClusterSnapshot connected) {
         var updated = new ArrayList<>(partitions);
         updated.set(0, new Partition(connected));
-        return new Survey(topology, updated, unqueried, previous);
+        return new Survey(topology, updated, unqueried, previous, defects);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.stretchc.recovery.manual;
 import io.stretchc.compiler.compile.ConsumerRequests;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.RepairAction;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the {@code nats} CLI commands with which an operator performs steps manually. */
-public final class CliCommands {
+public final class CliCommands implements RepairAction.ConfigCommands {
     private final ClusterModel cluster;
     private final Map<String, String> contextByAccount = new HashMap<>();
 
@@ -102,11 +103,40 @@ public final class CliCommands {
      * skip what is older than the last message of a stream whose first sequence is above 1 (2.14.11, 2.15.4).
      */
     public String addSource(StreamId stream, String source) {
-        String filter = ShellWord.joinQuoted(
-                "-c", "--arg", "name", source, ".config | .sources += [{name: $name, opt_start_seq: 1}]");
-        return "nats request --no-templates "
-                + ShellWord.joinQuoted(contextOption(stream.account()), "$JS.API.STREAM.UPDATE." + stream.name())
-                + " \"$(" + forStream(stream, "info", List.of("--json")) + " | jq " + filter + ")\"";
+        return updateRequest(
+                stream,
+                "$JS.API.STREAM.UPDATE." + stream.name(),
+                forStream(stream, "info", List.of("--json")),
+                "-c",
+                "--arg",
+                "name",
+                source,
+                ".config | .sources += [{name: $name, opt_start_seq: 1}]");
+    }
+
+    @Override
+    public String updateStream(StreamId stream, String filter) {
+        return updateRequest(
+                stream,
+                "$JS.API.STREAM.UPDATE." + stream.name(),
+                forStream(stream, "info", List.of("--json")),
+                "-c",
+                filter);
+    }
+
+    @Override
+    public String updateConsumer(StreamId stream, String consumer, String filter) {
+        return updateRequest(
+                stream,
+                ConsumerRequests.subject(stream.name(), consumer),
+                forConsumer(stream, consumer, "info --json"),
+                "-c",
+                "{stream_name, action: \"update\", config: (" + filter + ")}");
+    }
+
+    private String updateRequest(StreamId stream, String subject, String infoCommand, String... jqArguments) {
+        return "nats request --no-templates " + ShellWord.joinQuoted(contextOption(stream.account()), subject) + " \"$("
+                + infoCommand + " | jq " + ShellWord.joinQuoted(jqArguments) + ")\"";
     }
 
     /** Creates a stream by a raw request, because the CLI has no options for some settings. */

@@ -24,7 +24,7 @@ public record ApprovalLimits(
 
         @JsonProperty("allowances") @Stored(mayBeEmpty = true)
         List<Allowance> allowances) {
-    /** The limits of {@code apply --exact}: only the listed steps, with only the listed risks. */
+    /** The limits of {@code apply --exact}: only the listed steps, with only the listed risks, and no repair. */
     public static final ApprovalLimits EXACT = new ApprovalLimits(0, List.of());
 
     private static final int MAX_SUCCESSORS = 10;
@@ -85,6 +85,11 @@ public record ApprovalLimits(
             allowances.add(Allowance.RESET_CONSUMERS_OF_SINGLE_REPLICAS);
         }
         return new ApprovalLimits(MAX_SUCCESSORS, List.copyOf(allowances));
+    }
+
+    /** Returns whether a plan runs with {@code apply --exact}. */
+    public static boolean areExact(Plan plan) {
+        return EXACT.equals(plan.limits());
     }
 
     /** Returns these limits with a further allowance. */

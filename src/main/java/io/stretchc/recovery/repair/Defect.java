@@ -6,6 +6,7 @@ import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,7 +17,7 @@ import java.util.Optional;
  *   <li><b>Announced.</b> A defect is watched for only at the steps that it {@linkplain #appliesTo applies to}, and the
  *       plan announces exactly those defects. {@code apply --exact} stops instead of repairing.
  *   <li><b>Confirmed.</b> A repair begins only after every snapshot has shown the defect for its {@link #delay}.
- *   <li><b>Guarded.</b> Each action passes the guard of planned steps. Otherwise the repair is withheld.
+ *   <li><b>Guarded.</b> Each action passes the guard of planned steps, and the simulator. Otherwise the repair is withheld.
  *   <li><b>Journaled.</b> The repair is on disk before its call is made. It never marks its step as called.
  *   <li><b>One call at a time.</b> A step and its repairs never call at the same time, and after a repair they wait for a
  *       snapshot that can show its effect. A step is not done while one of its repairs is unfinished.
@@ -64,6 +65,14 @@ public abstract class Defect {
     /** Returns whether the run continues if the repair fails permanently. */
     public boolean isBestEffort() {
         return false;
+    }
+
+    /**
+     * Returns what {@code status} and {@code verify} report, unless a health check names this defect already. They report
+     * only the symptoms that last for some seconds.
+     */
+    public List<Symptom> examine(Examination examination) {
+        return List.of();
     }
 
     /** Returns the impact, the cause and the way out if this defect is why a step has timed out. */

@@ -7,6 +7,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.risk.MemoryLosses;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.simulate.RepairCheck;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.Step;
@@ -55,7 +56,7 @@ record CallGuard(ApplySession session) {
     }
 
     /**
-     * Checks each action of a remedy as if it were a step of the plan.
+     * Checks each action of a remedy as if it were a step of the plan, and then simulates them.
      *
      * @return why the remedy must not run now, as a clause; empty if it may
      */
@@ -67,7 +68,12 @@ record CallGuard(ApplySession session) {
                 return objection;
             }
         }
-        return Optional.empty();
+        List<Step> simulated = remedy.actions().stream()
+                .flatMap(action -> action.simulatedActions().stream())
+                .map(action -> asStep(action, remedy, stalled))
+                .toList();
+        return RepairCheck.findViolation(session.plan(), session.setup.topology(), snapshot, simulated)
+                .map(violation -> "in a simulation, " + violation.sentence());
     }
 
     private Optional<String> findObjection(Step repair, StepWatchdog watchdog, ClusterSnapshot snapshot)

@@ -218,7 +218,7 @@ final class RepairRunner {
     /** Stops a run that may make no repair, and otherwise asks the guard. */
     private Optional<String> findObjection(Watch watch, Repair remedy, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
-        if (ApprovalLimits.EXACT.equals(session.plan().limits())) {
+        if (ApprovalLimits.areExact(session.plan())) {
             throw ApplyFailure.stopped(
                     Reason.REPAIR_NOT_ALLOWED, """
                     %s needs a repair, and `--exact` allows none

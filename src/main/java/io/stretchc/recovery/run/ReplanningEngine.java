@@ -146,7 +146,12 @@ public final class ReplanningEngine {
     }
 
     private Engine.Setup currentSetup() {
-        return progress.successors() == 0 ? approved : approved.withPlan(current, replanner.endCheckFor(current));
+        if (progress.successors() == 0) {
+            return approved;
+        }
+        // An earlier run may have chosen a successor, which has limits of its own.
+        Plan limited = ApprovalLimits.areExact(approved.plan()) ? current.withLimits(ApprovalLimits.EXACT) : current;
+        return approved.withPlan(limited, replanner.endCheckFor(current));
     }
 
     /** Without a successor, the blocked step keeps waiting: what blocks it may still pass. */

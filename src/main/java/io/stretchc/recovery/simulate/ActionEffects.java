@@ -40,6 +40,7 @@ import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.RebootHost;
+import io.stretchc.recovery.steps.RepairAction;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -384,6 +385,12 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     /** Leaders of mirroring and sourcing streams step down. These keep their peers, so they elect new leaders. */
     @Override
     public Outcome resumeSourcing(ResumeSourcing action) {
+        return new Done(world);
+    }
+
+    /** A world has no consumers and no Raft logs, which are all that these actions change. */
+    @Override
+    public Outcome repair(RepairAction action) {
         return new Done(world);
     }
 

@@ -36,12 +36,15 @@ public final class Simulator {
      *     after a failed one are not checked
      */
     public static Proof prove(World start, Plan plan) {
-        // Messages that a lowered limit or a restart deletes are not lost replicas, and do not excuse giving one up.
-        List<LossEntry> losses = plan.losses().stream()
+        return prove(start, plan.steps(), findAbandonedReplicas(plan), plan.scenario(), OwnerScope.of(plan));
+    }
+
+    /** Messages that a lowered limit or a restart deletes are not lost replicas, and do not excuse giving one up. */
+    static List<LossEntry> findAbandonedReplicas(Plan plan) {
+        return plan.losses().stream()
                 .filter(loss -> loss.impact() != LossEntry.Impact.MESSAGES_DELETED && !loss.isLostWithMemory())
                 .filter(loss -> !loss.impact().isAboutDamage())
                 .toList();
-        return prove(start, plan.steps(), losses, plan.scenario(), OwnerScope.of(plan));
     }
 
     static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario, OwnerScope owners) {

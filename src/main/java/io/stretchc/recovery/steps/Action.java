@@ -67,6 +67,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return traits().contains(trait);
     }
 
+    /** Returns the actions that have the same effect in the simulator. */
+    default List<Action> simulatedActions() {
+        return List.of(this);
+    }
+
     /** Returns the title in a form that fits into a sentence. */
     default String describe() {
         return "step `" + title() + "`";

@@ -4,11 +4,13 @@ import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An action on a stream that only the remedies of defects use. It passes the same guards as any other action. No plan
@@ -43,6 +45,18 @@ public non-sealed interface RepairAction extends StreamAction {
         return List.of();
     }
 
+    /** Returns the commands with which an operator performs the action; empty if there are none. */
+    default List<String> manualCommands(ConfigCommands cli, StreamState current) {
+        return List.of();
+    }
+
+    /** Formats commands that read a configuration, change it with a jq filter, and send it back. */
+    interface ConfigCommands {
+        String updateStream(StreamId stream, String filter);
+
+        String updateConsumer(StreamId stream, String consumer, String filter);
+    }
+
     private static String describeGroup(StreamId stream, String consumer) {
         return consumer.isEmpty() ? stream.title() : describeConsumers(stream, List.of(consumer));
     }
@@ -61,6 +75,14 @@ public non-sealed interface RepairAction extends StreamAction {
     record ResendConfig(StreamId stream, String consumer) implements RepairAction {
         public static ResendConfig of(StreamId stream) {
             return new ResendConfig(stream, "");
+        }
+
+        @Override
+        public List<String> manualCommands(ConfigCommands cli, StreamState current) {
+            return List.of(
+                    consumer.isEmpty()
+                            ? cli.updateStream(stream, ".config")
+                            : cli.updateConsumer(stream, consumer, ".config"));
         }
 
         @Override
@@ -116,6 +138,13 @@ public non-sealed interface RepairAction extends StreamAction {
      */
     record DropPeers(StreamId stream, List<Peer> peers) implements RepairAction {
         @Override
+        public List<Action> simulatedActions() {
+            return peers.stream()
+                    .<Action>map(peer -> new RemoveStreamPeer(stream, peer.id(), peer.name()))
+                    .toList();
+        }
+
+        @Override
         public String title() {
             return "Remove " + peers.stream().map(Peer::label).collect(Collectors.joining(", ")) + " from "
                     + stream.title();
@@ -160,6 +189,16 @@ public non-sealed interface RepairAction extends StreamAction {
 
     /** Saves consumers, and scales each to one replica and back. That gives it a new Raft group, and keeps its position. */
     record RescaleConsumers(StreamId stream, List<String> consumers) implements RepairAction {
+        @Override
+        public List<String> manualCommands(ConfigCommands cli, StreamState current) {
+            return consumers.stream()
+                    .flatMap(name -> current.consumer(name).stream())
+                    .flatMap(consumer -> Stream.of(1, consumer.replicas())
+                            .map(replicas -> cli.updateConsumer(
+                                    stream, consumer.name(), ".config | .num_replicas = " + replicas)))
+                    .toList();
+        }
+
         @Override
         public String title() {
             return "Scale " + describeConsumers(stream, consumers) + " to one replica and back";

@@ -5,6 +5,8 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.Defect;
+import io.stretchc.recovery.repair.Examination;
+import io.stretchc.recovery.repair.Symptom;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.Optional;
@@ -53,9 +55,16 @@ public final class Defects {
                 .map(Defect::treatment)
                 .distinct()
                 .toList();
-        return treatments.isEmpty() || ApprovalLimits.EXACT.equals(plan.limits())
+        return treatments.isEmpty() || ApprovalLimits.areExact(plan)
                 ? Optional.empty()
                 : Optional.of("If the cluster is stuck, `apply` may also: " + String.join("; ", treatments) + ".");
+    }
+
+    /** Returns the symptoms that an examination shows. */
+    public static List<Symptom> examine(Examination examination) {
+        return ALL.stream()
+                .flatMap(defect -> defect.examine(examination).stream())
+                .toList();
     }
 
     /** Explains the timeout of a step, if a defect does. */

@@ -41,6 +41,9 @@ final class MissingReplica extends Defect {
     /** The last repair of the verification begins early enough to scale its stream up again. */
     private static final Duration LATEST_BEGIN = Duration.ofMinutes(1);
 
+    /** How long the meta leader may take to mark a crashed server as offline. */
+    private static final Duration OFFLINE_DETECTION_TIME = Duration.ofMinutes(4);
+
     MissingReplica() {
         super(WIRE_NAME, Treatments.RESCALE, Duration.ofSeconds(15));
     }
@@ -67,6 +70,9 @@ final class MissingReplica extends Defect {
 
         @Override
         public List<Repair> detect(ClusterSnapshot snapshot) {
+            if (rescale.awaitsOfflineMark(snapshot) && site.elapsed().compareTo(OFFLINE_DETECTION_TIME) < 0) {
+                site.restartTimeout();
+            }
             return rescale
                     .begin(snapshot)
                     .filter(remedy -> UnrecordedTerm.find(site, snapshot).isEmpty())
@@ -154,7 +160,7 @@ final class MissingReplica extends Defect {
     private record Rescale(RepairSite site, Step step, StreamId stream) {
         Optional<Repair> begin(ClusterSnapshot snapshot) {
             return findUnderReplicated(snapshot)
-                    .filter(state -> !isScaledDown(snapshot))
+                    .filter(state -> !isScaledDown(snapshot) && !awaitsOfflineMark(snapshot))
                     .flatMap(state -> Repair.ofAny(
                             "it is under-replicated, and the meta leader is not adding a replica",
                             Groups.scaleDown(state, state.members().size())))
@@ -174,6 +180,22 @@ final class MissingReplica extends Defect {
             return stream.in(snapshot)
                     .filter(state -> state.config().replicas() < awaitedReplicas())
                     .isPresent();
+        }
+
+        /**
+         * Returns whether the meta leader could give the stream a server that is down, because it has not marked that as
+         * offline yet.
+         */
+        boolean awaitsOfflineMark(ClusterSnapshot snapshot) {
+            return findUnderReplicated(snapshot).stream()
+                    .anyMatch(state -> snapshot.meta().members().stream()
+                            .filter(peer -> !peer.live().offline() && !Groups.isReachable(peer, snapshot))
+                            .flatMap(peer ->
+                                    Optional.ofNullable(peer.name())
+                                            .flatMap(site.topology().backbone()::server)
+                                            .stream())
+                            .anyMatch(server -> !server.tags().contains(Tag.NO_STREAMS)
+                                    && Tag.matches(server.tags(), state.config().placementTags())));
         }
 
         private int awaitedReplicas() {

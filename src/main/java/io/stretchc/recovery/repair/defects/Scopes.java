@@ -41,7 +41,7 @@ final class Scopes {
      */
     static boolean mayInterruptConsumers(Plan plan, Step step) {
         Action action = step.action();
-        boolean isWatched = ApprovalLimits.EXACT.equals(plan.limits())
+        boolean isWatched = ApprovalLimits.areExact(plan)
                 ? ServerFact.NEW_CONSUMERS_BLOCK_MOVES.isTrueFor(plan.version())
                 : plan.allows(ApprovalLimits.Allowance.INTERRUPT_NEW_CONSUMERS);
         return isWatched

@@ -30,7 +30,10 @@ final class StalledLeader extends Defect {
     public boolean appliesTo(Plan plan, Step step) {
         return !Scopes.isVerification(step)
                 && !step.action().awaitsReplication()
-                && !step.before().isEmpty();
+                && !step.before().isEmpty()
+                && plan.steps().stream()
+                        .map(Step::action)
+                        .anyMatch(action -> action.is(Trait.CHANGES_MEMBERS) || action.awaitsReplication());
     }
 
     @Override

@@ -4,14 +4,21 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.Invariant;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
+import io.stretchc.recovery.repair.Examination;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.repair.Symptom;
+import io.stretchc.recovery.steps.RepairAction;
 import io.stretchc.recovery.steps.RepairAction.RescaleConsumers;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +46,47 @@ final class StuckConsumerGroup extends Defect {
     @Override
     public Detector watch(RepairSite site) {
         return new Watch(site);
+    }
+
+    /** The health checks report a consumer without a leader, or with too few replicas. */
+    @Override
+    public List<Symptom> examine(Examination examination) {
+        var symptoms = new ArrayList<Symptom>();
+        for (StreamState stream : examination.snapshot().streams()) {
+            StreamId id = StreamId.of(stream);
+            for (ConsumerState consumer : stream.consumers()) {
+                List<String> behind = lagsOnSettledStream(consumer, stream, examination.snapshot())
+                        ? findPeersWithoutProgress(id, consumer, examination.earlier())
+                        : List.of();
+                if (!behind.isEmpty()) {
+                    // The consumers of a work queue or an interest stream cannot be scaled by themselves.
+                    List<RepairAction> remedy = stream.config().hasLimitsRetention()
+                            ? List.of(new RescaleConsumers(id, List.of(consumer.name())))
+                            : List.of();
+                    String text = Messages.format(
+                            "Consumer `%s` has reduced fault tolerance: %s [stays|stay] behind its leader,"
+                                    + " although the stream is fully replicated.",
+                            consumer.name(), behind);
+                    symptoms.add(new Symptom(id, consumer.name(), Invariant.IV210, text, remedy));
+                }
+            }
+        }
+        return symptoms;
+    }
+
+    private static List<String> findPeersWithoutProgress(
+            StreamId stream, ConsumerState consumer, ClusterSnapshot earlier) {
+        List<Member> before = stream.in(earlier)
+                .flatMap(state -> state.consumer(consumer.name()))
+                .map(ConsumerState::members)
+                .orElse(List.of());
+        return consumer.members().stream()
+                .filter(peer -> !peer.keepsUp())
+                .filter(peer -> before.stream()
+                        .anyMatch(same -> same.peer().equals(peer.peer())
+                                && same.live().lag() <= peer.live().lag()))
+                .map(Member::label)
+                .toList();
     }
 
     /**

@@ -2,14 +2,18 @@ package io.stretchc.recovery.repair.defects;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
+import io.stretchc.cluster.status.Invariant;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
+import io.stretchc.recovery.repair.Examination;
 import io.stretchc.recovery.repair.ProbingDetector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.repair.Symptom;
 import io.stretchc.recovery.steps.RepairAction.ResendConfig;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -20,13 +24,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * After a scale-up, a new replica counts only the former peers, which it has replayed from the Raft log. If it got to lead,
  * it would announce them, and so drop itself from the group (up to 2.14).
  *
  * <p>Later steps can cause an election, so a step that awaits a stream does not leave this to the verification. That also
- * checks the consumers (2.10.27), which takes a report on all groups of an account.
+ * checks the consumers (2.10.27), which takes a report on all groups of an account, and the groups that their owners have
+ * scaled up, because {@code verify} reports those.
  */
 final class UndercountedPeers extends Defect {
     private static final String CAUSE = "a replica counts too few peers, so an election could drop one";
@@ -37,7 +43,7 @@ final class UndercountedPeers extends Defect {
 
     @Override
     public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isWaitOrItsVerification(plan, step);
+        return Scopes.isWait(plan, step) || Scopes.isVerification(step);
     }
 
     @Override
@@ -48,6 +54,23 @@ final class UndercountedPeers extends Defect {
     @Override
     public Detector watch(RepairSite site) {
         return new Watch(site);
+    }
+
+    @Override
+    public List<Symptom> examine(Examination examination) {
+        return examination.undercounted().stream()
+                .map(group -> {
+                    ResendConfig remedy = remedyFor(group);
+                    String owner = group.isOfStream() ? "the stream" : "consumer " + Messages.quote(group.consumer());
+                    String text = "An election could drop a replica of " + owner
+                            + ": one counts only the peers from before a scale-up.";
+                    return new Symptom(remedy.stream(), group.consumer(), Invariant.IV105, text, List.of(remedy));
+                })
+                .toList();
+    }
+
+    private static ResendConfig remedyFor(ReplicaGroup group) {
+        return new ResendConfig(StreamId.of(group.stream()), group.consumer());
     }
 
     /** A step that awaits the replicas of a stream. */
@@ -104,16 +127,19 @@ final class UndercountedPeers extends Defect {
 
         @Override
         protected Optional<Repair> probe(ClusterSnapshot snapshot) {
-            List<ReplicaGroup> groups = replicated.stream()
+            Stream<ReplicaGroup> scaled = replicated.stream()
                     .flatMap(stream -> stream.in(snapshot).stream())
                     .filter(stream -> stream.members().size() == stream.config().replicas())
-                    .flatMap(ReplicaGroup::allOf)
-                    .filter(group -> isVerification || group.isOfStream())
-                    .toList();
+                    .flatMap(ReplicaGroup::allOf);
+            List<ReplicaGroup> groups = isVerification
+                    ? Stream.concat(scaled, ReplicaGroup.findGrown(snapshot).stream())
+                            .distinct()
+                            .toList()
+                    : scaled.filter(ReplicaGroup::isOfStream).toList();
             return Repair.ofAny(
                     CAUSE,
                     site.probes().findUndercountedGroups(groups, snapshot).stream()
-                            .map(group -> new ResendConfig(StreamId.of(group.stream()), group.consumer()))
+                            .map(UndercountedPeers::remedyFor)
                             .toList());
         }
 

@@ -1,0 +1,40 @@
+package io.stretchc.application.session;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RaftGroupProbe;
+import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ReplicaGroup;
+import io.stretchc.cluster.status.KnownDefect;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.repair.Examination;
+import io.stretchc.recovery.repair.Symptom;
+import io.stretchc.recovery.repair.defects.Defects;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Examines a live cluster for the defects that have a repair. A symptom counts only if further observations show it too. */
+record DefectSearch(LiveCluster cluster, ResolvedTopology topology) {
+    private static final int CONFIRMATIONS = 3;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    List<KnownDefect> find(ClusterSnapshot first) throws QueryFault {
+        var symptoms = new ArrayList<>(examine(first, first));
+        for (int round = 0; round < CONFIRMATIONS && !symptoms.isEmpty(); round++) {
+            cluster.system().pause(INTERVAL);
+            symptoms.retainAll(examine(cluster.observe(LiveCluster.expected(topology)), first));
+        }
+        var cli = new CliCommands(topology.backbone());
+        return symptoms.stream()
+                .map(symptom -> symptom.toKnownDefect(cli, first))
+                .toList();
+    }
+
+    private List<Symptom> examine(ClusterSnapshot snapshot, ClusterSnapshot first) throws QueryFault {
+        List<ReplicaGroup> undercounted = new RaftGroupProbe(cluster.system(), Timeouts.DEFAULT)
+                .findUndercounted(ReplicaGroup.findGrown(snapshot), snapshot);
+        return Defects.examine(new Examination(snapshot, first, undercounted));
+    }
+}
