@@ -10,9 +10,10 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-class IncompleteReplicaRepairTest {
+class IncompleteInterestReplicaTest {
     private static final StreamId WITHOUT_PLACEMENT = Tenants.id("orders");
     private static final StreamId ON_ALL_SERVERS_OF_ITS_PLACEMENT = new StreamId("APP", "foo");
 
@@ -90,5 +91,22 @@ class IncompleteReplicaRepairTest {
 
         assertThat(interest.repairs()).isEmpty();
         assertThat(interest.run.violations()).singleElement().asString().contains("IV209", "APP/foo");
+    }
+
+    @Test
+    void anIncompleteLeaderIsReplacedTooAndTheCompleteReplicasStay() throws Exception {
+        var interest = new InterestStreamRun(WITHOUT_PLACEMENT);
+        ServerName leader = Objects.requireNonNull(interest.stream().live().leader());
+        List<ServerName> complete =
+                interest.peers().stream().filter(peer -> !peer.equals(leader)).toList();
+        interest.hasDiscarded = leader::equals;
+
+        interest.run.runToEnd();
+
+        assertThat(interest.peers())
+                .as("%s", interest.run.printedLines)
+                .containsAll(complete)
+                .doesNotContain(leader);
+        assertThat(interest.run.violations()).isEmpty();
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** A rebalancing without credentials, in which a consumer is created on the old peer during the first moves. */
-class RestartMoveRuleTest {
+class BlockedTenantMoveTest {
     private static final String MOVE = "MOVE";
     private static final String CANCEL = "CANCEL_MOVE";
 
@@ -120,7 +120,7 @@ class RestartMoveRuleTest {
         SimulatedRun run = blocking(1, Billing.ON_THE_NEW_PEER);
         UnaryOperator<ClusterSnapshot> blockage = run.cluster().snapshotFilter;
         run.cluster().snapshotFilter = snapshot ->
-                isBlocked ? withStream(blockage.apply(snapshot), RestartMoveRuleTest::handedOverTooEarly) : snapshot;
+                isBlocked ? withStream(blockage.apply(snapshot), BlockedTenantMoveTest::handedOverTooEarly) : snapshot;
 
         assertThatThrownBy(run::runToEnd)
                 .isInstanceOf(ApplyFailure.class)

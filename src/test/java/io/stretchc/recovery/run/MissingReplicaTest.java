@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A stream has lost all replicas but its leader, and gets others only when it is scaled. */
-class RescaleStreamRuleTest {
+class MissingReplicaTest {
     private static final int REPLICAS = 3;
 
     private final List<Integer> requestedReplicas = new ArrayList<>();

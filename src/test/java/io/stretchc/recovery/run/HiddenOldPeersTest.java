@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
-class RevealOldPeersRuleTest {
+class HiddenOldPeersTest {
     private static final String UPDATE = "$JS.API.STREAM.UPDATE.foo";
 
     private final BlockedMove move;
     private final SimulatedCluster cluster;
 
-    RevealOldPeersRuleTest() throws Exception {
+    HiddenOldPeersTest() throws Exception {
         move = new BlockedMove(Blocker.EPHEMERAL);
         move.isOldPeerUnlisted = true;
         cluster = move.run.cluster();

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class BlockedMoveRuleTest {
+class ConsumerBlockedMoveTest {
     private static final String SCALE_BILLING = "CONSUMER.DURABLE.CREATE.foo.billing";
     private static final ServerName OLD_PEER = new ServerName("us_1");
     private static final String REMOVE_PEER = "STREAM.PEER.REMOVE.foo";
