@@ -232,6 +232,26 @@ final class FaultyCluster implements AutoCloseable {
         return new CommandRun(builder.start().waitFor(), Files.readString(output), "");
     }
 
+    /** Runs shell commands one after the other, with the {@code nats} CLI connected to the account {@code APP}. */
+    CommandRun runAsOwner(Path natsCli, List<String> commands) throws IOException, InterruptedException {
+        Path output = Files.createTempFile(home, "owner", ".out");
+        var builder = new ProcessBuilder("sh", "-c", String.join("\n", commands))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("NATS_"));
+        builder.environment().put("NATS_URL", "nats://app:%s@127.0.0.1:%s".formatted(PASSWORD, shape.firstPort() + 1));
+        builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        builder.environment().put("PATH", natsCli.toAbsolutePath().getParent() + ":" + System.getenv("PATH"));
+        Process process = builder.start();
+        try {
+            process.getOutputStream().close();
+            await().until(() -> !process.isAlive());
+            return new CommandRun(process.exitValue(), Files.readString(output), "");
+        } finally {
+            process.destroy();
+        }
+    }
+
     // Faults
 
     /**
@@ -298,11 +318,15 @@ final class FaultyCluster implements AutoCloseable {
         void pass() throws IOException;
     }
 
-    /** Stops a server with SIGTERM, and starts it again. */
+    /** Stops a server with SIGTERM, and starts it again. The others may be those that stretchc has started. */
     void restartAfter(String server, Downtime downtime) throws IOException {
         stop(server);
         downtime.pass();
-        start(server);
+        servers.start("servers/" + server + ".conf");
+        await().until(() -> askServer(server, "HEALTHZ", "{\"js-meta-only\":true}")
+                .path("status")
+                .asText()
+                .equals("ok"));
     }
 
     private void stop(String server) {

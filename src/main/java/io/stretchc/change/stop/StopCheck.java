@@ -1,5 +1,7 @@
 package io.stretchc.change.stop;
 
+import static io.stretchc.cluster.status.ScaleCommands.FAULT_TOLERANT_REPLICAS;
+
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.change.stop.Obstacle.Kind;
@@ -11,14 +13,15 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.MembershipView;
+import io.stretchc.cluster.status.ScaleCommands;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ScaleUp;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -93,7 +96,7 @@ public final class StopCheck {
         }
         QuorumImpact impact = safety.impactOnMetaGroup();
         if (impact.hasLeader()) {
-            reportImpact("meta group", "The meta group", snapshot.meta().members(), impact);
+            reportImpact("meta group", "The meta group", snapshot.meta().members(), impact, "");
         } else {
             add(
                     Kind.NO_META_LEADER,
@@ -117,13 +120,13 @@ public final class StopCheck {
         QuorumImpact impact = safety.impactOn(stream);
         if (onlyReplica.isPresent()) {
             ServerName server = onlyReplica.get().server();
-            String remedy = "nats stream edit --replicas=3 " + DisplayedArgument.quote(stream.name());
+            String remedy = ScaleCommands.of(snapshot, stream).nextEdit(FAULT_TOLERANT_REPLICAS);
             long messages = onlyReplica.get().messages();
             add(Kind.ONLY_IN_MEMORY, subject, """
                     %s would lose %s [message|messages]: it uses memory storage, and its only replica is on `%s`.
-                    Add replicas first: `%s`.""", name, messages, server, remedy);
+                    Add replicas with `%s`, then run this command again.""", name, messages, server, remedy);
         } else if (impact.losesPeer() && !isHaltedOnDisk(stream)) {
-            reportImpact(subject, name, stream.members(), impact);
+            reportImpact(subject, name, stream.members(), impact, adviseThirdReplica(stream));
         }
         stream.consumers().forEach(consumer -> checkConsumer(path, consumer));
     }
@@ -139,12 +142,38 @@ public final class StopCheck {
         if (consumer.durable() && impact.losesPeer()) {
             String subject = "consumer " + streamPath + "/" + Messages.sanitize(consumer.name());
             String name = "Consumer " + Messages.quote(consumer.name()) + " of " + streamPath;
-            reportImpact(subject, name, consumer.members(), impact);
+            reportImpact(subject, name, consumer.members(), impact, "");
         }
     }
 
-    /** Adds the obstacles of one Raft group; {@code name} is the subject of their sentences. */
-    private void reportImpact(String subject, String name, List<Member> peers, QuorumImpact impact) {
+    /** Returns a sentence for a stream with two replicas; empty for any other. */
+    private String adviseThirdReplica(StreamState stream) {
+        if (stream.config().replicas() != ScaleUp.INTERIM_REPLICAS
+                || stream.members().size() != ScaleUp.INTERIM_REPLICAS) {
+            return "";
+        }
+        boolean isCurrent = stream.members().stream().allMatch(Member::keepsUp)
+                && stream.consumers().stream().filter(ConsumerState::durable).allMatch(StopCheck::hasCurrentReplicas);
+        return isCurrent
+                ? " Add a third replica with `"
+                        + ScaleCommands.of(snapshot, stream).nextEdit(FAULT_TOLERANT_REPLICAS) + "`."
+                : " It can get a third replica when it and its consumers are current.";
+    }
+
+    private static boolean hasCurrentReplicas(ConsumerState consumer) {
+        return consumer.live() != null
+                && !consumer.isUnderReplicated(ScaleUp.INTERIM_REPLICAS)
+                && consumer.members().stream().allMatch(Member::keepsUp);
+    }
+
+    /**
+     * Adds the obstacles of one Raft group.
+     *
+     * @param name the subject of their sentences
+     * @param quorumAdvice what follows the sentence about a lost quorum
+     */
+    private void reportImpact(
+            String subject, String name, List<Member> peers, QuorumImpact impact, String quorumAdvice) {
         switch (impact.outcome()) {
             case SINGLE_REPLICA -> {
                 if (!tolerances.contains(StopTolerance.SINGLE_REPLICA_PAUSE)) {
@@ -158,11 +187,12 @@ public final class StopCheck {
                 add(
                         Kind.NO_QUORUM,
                         subject,
-                        "%s would lose quorum: %s/%s peers would be up and current (quorum is %s).",
+                        "%s would lose quorum: %s/%s peers would be up and current (quorum is %s).%s",
                         name,
                         impact.remainingCurrentPeers(),
                         impact.size(),
-                        impact.quorum());
+                        impact.quorum(),
+                        quorumAdvice);
             case KEEPS_QUORUM -> {
                 for (Member peer : impact.laggingPeers()) {
                     add(

@@ -39,7 +39,7 @@ record DamageAdvisor(StatusInputs inputs) {
                             server -> !ServerHealth.inactiveStreamsOf(server).isEmpty());
             if (!withInactiveStreams.isEmpty()) {
                 steps.add(NextStep.manual(Messages.format("""
-                    To make the streams with one replica on %s accept writes, give them more replicas, or restart
+                    To make the streams with one replica on %s accept writes, give them a second replica, or restart
                     [that server|those servers]. A restart deletes messages that are only in memory there.""", withInactiveStreams)));
             }
             List<ServerName> blocked = BlockedPeers.in(inputs.context().snapshot());

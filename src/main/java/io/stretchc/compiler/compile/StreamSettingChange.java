@@ -40,6 +40,11 @@ public record StreamSettingChange(
         return JsonText.parseOrMissing(after);
     }
 
+    /** Returns a new value that is a number; 0 if the setting is removed. */
+    public int newNumber() {
+        return newValue().asInt();
+    }
+
     /** Returns the items of a new value that is a list of strings, such as the subjects. */
     public List<String> newTexts() {
         return JsonText.texts(newValue());

@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.context.PlanPreconditions.Purpose;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.Readmission;
 import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.context.StoppedReplicas;
 import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.converge.ConvergePlanner;
@@ -217,10 +218,12 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
                 ? Purpose.CONVERGE
                 : Purpose.CONVERGE_WITH_RESTARTS;
         PlanResult result = planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario, deleted));
-        return result instanceof PlanResult.NothingToDo
-                        && !context.unloaded().all().isEmpty()
-                ? new PlanResult.Refused(List.of(context.refuseForUnloadedReplicas()))
-                : result;
+        if (!(result instanceof PlanResult.NothingToDo nothing)) {
+            return result;
+        }
+        return context.unloaded().all().isEmpty()
+                ? new StoppedReplicas(context).qualify(nothing, scenario)
+                : new PlanResult.Refused(List.of(context.refuseForUnloadedReplicas()));
     }
 
     @Override

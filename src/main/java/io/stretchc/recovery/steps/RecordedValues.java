@@ -1,6 +1,7 @@
 package io.stretchc.recovery.steps;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.Tag;
@@ -112,7 +113,7 @@ public final class RecordedValues {
     public static List<String> describeConflicts(StreamState stream, List<Step> steps, ClusterSnapshot snapshot) {
         var conflicts = new ArrayList<String>();
         for (Step step : steps) {
-            if (step.action() instanceof StreamAction action) {
+            if (step.action() instanceof StreamAction action && !isAtAnotherStage(step, steps, stream)) {
                 conflicts.addAll(action.describeConflicts(stream));
             }
         }
@@ -124,6 +125,25 @@ public final class RecordedValues {
         findContradictedPrecondition(StreamTagged.class, steps, snapshot)
                 .ifPresent(old -> conflicts.add(describeOtherPlacement(stream, old)));
         return conflicts;
+    }
+
+    /** Returns whether each value of a consumer that its step does not expect is one that another step records. */
+    private static boolean isAtAnotherStage(Step step, List<Step> steps, StreamState stream) {
+        ConsumerAction edit = step.action().consumerAction().orElse(null);
+        ConsumerState consumer =
+                edit == null ? null : stream.consumer(edit.consumer()).orElse(null);
+        if (edit == null || consumer == null) {
+            return false;
+        }
+        List<String> expectedSettings = steps.stream()
+                .flatMap(other -> other.action().consumerAction().stream())
+                .filter(other -> other.consumer().equals(edit.consumer()))
+                .flatMap(other -> other.changes().stream())
+                .filter(change -> change.conflictIn(consumer.json()).isEmpty())
+                .map(StreamSettingChange::setting)
+                .toList();
+        return !edit.changes().isEmpty()
+                && edit.changes().stream().map(StreamSettingChange::setting).allMatch(expectedSettings::contains);
     }
 
     private static String describeOtherPlacement(StreamState stream, StreamTagged expected) {

@@ -77,7 +77,7 @@ final class RepairPlannerTest {
         assertThat(plan.steps().stream()
                         .flatMap(step -> step.action().consumerAction().stream())
                         .flatMap(edit -> edit.changes().stream()))
-                .containsExactly(ConsumerEdit.scaling(1, 0), ConsumerEdit.scaling(0, 1));
+                .containsExactly(ConsumerEdit.scaling(1, 2), ConsumerEdit.scaling(2, 0), ConsumerEdit.scaling(0, 1));
         assertThat(plan.consumers()).isEmpty();
     }
 

@@ -35,7 +35,7 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
                 OwnerTask.State.UNDER_REPLICATED,
                 "It has fewer peers than replicas. Scaling it down and up adds them, and needs the"
                         + " account's credentials.",
-                List.of(scale(stayingPeers), scale(stream.replicas())));
+                edits().scaleDownAndUp(stayingPeers, stream.replicas()));
     }
 
     /** Leaves it to the owner to scale a stream without a quorum, in which no peer can be replaced. */
@@ -47,12 +47,12 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
                 "Too few of its peers are left to elect a leader. Scaling it down to them needs the"
                         + " account's credentials.",
                 possibleReplicas > holders
-                        ? List.of(scale(holders), scale(possibleReplicas))
-                        : List.of(scale(holders)));
+                        ? edits().scaleDownAndUp(holders, possibleReplicas)
+                        : List.of(edits().scaleDown(holders)));
     }
 
-    private String scale(int replicas) {
-        return new OwnerEdits(context, stream).scale(replicas);
+    private OwnerEdits edits() {
+        return new OwnerEdits(context, stream);
     }
 
     /** Records that no command can give the stream its replicas yet. */

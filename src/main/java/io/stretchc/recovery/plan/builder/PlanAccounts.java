@@ -43,7 +43,7 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
             commands.add(owner.move(tags));
         }
         if (replicas != stream.replicas()) {
-            commands.add(owner.scale(replicas));
+            commands.addAll(owner.scale(replicas));
         }
         if (!commands.isEmpty()) {
             findings.leaveToOwner(

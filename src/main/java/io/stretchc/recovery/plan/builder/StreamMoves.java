@@ -1,13 +1,16 @@
 package io.stretchc.recovery.plan.builder;
 
+import static io.stretchc.cluster.status.ScaleCommands.FAULT_TOLERANT_REPLICAS;
+
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.context.AccountLimits;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.OwnerEdits;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
-import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.Peer;
@@ -25,8 +28,6 @@ import java.util.Optional;
  * at a time, and each change is followed by a wait until it is fully replicated again.
  */
 public final class StreamMoves {
-    /** With this many replicas, a stream keeps its quorum while one of them is replaced. */
-    private static final int FAULT_TOLERANT_REPLICAS = 3;
 
     private static final String AWAIT_REASON = "The stream must be fully replicated before its next change.";
 
@@ -143,11 +144,27 @@ public final class StreamMoves {
         scale(stream, replicas, List.of(), reason);
     }
 
-    /** Scales a stream, and waits until it has left these peers. */
+    /**
+     * Scales a stream, and waits until it has left these peers. One that its account does not allow to grow safely keeps
+     * its single replica.
+     */
     public void scale(StreamAssessment stream, int replicas, List<ServerName> peersToLeave, String reason) {
         int oldReplicas = projected.replicas(stream);
+        Optional<String> obstacle = limits.explainUnsafeGrowth(stream.state(), oldReplicas, replicas);
+        if (obstacle.isPresent()) {
+            findings.leaveToOwner(
+                    stream.id(),
+                    OwnerTask.State.UNDER_REPLICATED,
+                    "The account does not allow more replicas: " + obstacle.get() + ". Raise its limits first.",
+                    new OwnerEdits(context, stream).scale(oldReplicas, replicas));
+            return;
+        }
         if (ScaleUp.needsInterimReplicas(context.version(), oldReplicas, replicas)) {
-            scaleToInterimReplicas(stream, replicas, peersToLeave);
+            scaleAndAwait(
+                    stream,
+                    ScaleUp.INTERIM_REPLICAS,
+                    peersToLeave,
+                    "The stream first gets one more replica, because several empty ones could elect an empty leader.");
         }
         scaleAndAwait(stream, replicas, peersToLeave, reason);
         boolean growsFromOne = oldReplicas == 1 && replicas > 1;
@@ -159,19 +176,6 @@ public final class StreamMoves {
         if (growsFromOne && hasOrigin && !keepsCopyingWhenScaledUp()) {
             steps.addResumeAfterScaleUp(stream);
         }
-    }
-
-    private void scaleToInterimReplicas(StreamAssessment stream, int finalReplicas, List<ServerName> peersToLeave) {
-        Optional<String> excess = limits.reserveScaling(stream.state(), ScaleUp.INTERIM_REPLICAS);
-        if (excess.isPresent()) {
-            findings.warn(new DataWarning.EmptyReplicaMayLead(stream.id(), finalReplicas, excess.get()));
-            return;
-        }
-        scaleAndAwait(
-                stream,
-                ScaleUp.INTERIM_REPLICAS,
-                peersToLeave,
-                "The stream first gets one more replica, because several empty ones could elect an empty leader.");
     }
 
     private void scaleAndAwait(StreamAssessment stream, int replicas, List<ServerName> peersToLeave, String reason) {

@@ -6,6 +6,8 @@ import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ScaleUp;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,11 +46,30 @@ public final class AccountLimits {
         }
         List<StreamState> scaled =
                 scaledStreams.computeIfAbsent(new Tier(account.id(), replicas), tier -> new ArrayList<>());
-        Optional<String> excess = account.explainExcessOfScaling(Lists.concat(scaled, List.of(stream)), replicas);
+        Optional<String> excess = account.explainExcessOfScaling(Lists.concat(scaled, List.of(stream)), replicas)
+                .or(() -> explainUnsafeGrowth(stream, stream.config().replicas(), replicas));
         if (excess.isEmpty()) {
             scaled.add(stream);
         }
         return excess;
+    }
+
+    /** Says in a clause why a stream cannot get the second replica that it needs before further ones. */
+    public Optional<String> explainUnsafeGrowth(StreamState stream, int oldReplicas, int newReplicas) {
+        if (!ScaleUp.needsInterimReplicas(context.version(), oldReplicas, newReplicas)) {
+            return Optional.empty();
+        }
+        List<StreamState> scaled = scaledStreams.computeIfAbsent(
+                new Tier(stream.account(), ScaleUp.INTERIM_REPLICAS), tier -> new ArrayList<>());
+        List<StreamState> withStream = scaled.contains(stream) ? scaled : Lists.concat(scaled, List.of(stream));
+        Optional<String> excess = limits.account(stream.account())
+                .flatMap(account -> account.explainExcessOfScaling(withStream, ScaleUp.INTERIM_REPLICAS));
+        if (excess.isEmpty() && !scaled.contains(stream)) {
+            scaled.add(stream);
+        }
+        return excess.map(clause -> Messages.format("""
+                %s. On nats-server %s, a single replica must first get a second one, because several empty ones can elect
+                an empty leader""", clause, context.version()));
     }
 
     /** Counts a new stream if its account allows it, and otherwise returns a clause that says why not. */

@@ -1,12 +1,31 @@
 package io.stretchc.recovery.plan.context;
 
+import io.stretchc.cluster.status.ScaleCommands;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.recovery.manual.CliCommands;
 import java.util.List;
 
 /** Formats the commands with which the owner of an account scales or moves one of its streams. */
 public record OwnerEdits(PlanningContext context, StreamAssessment stream) {
-    public String scale(int replicas) {
+    /** Returns the commands that take the stream from its configured number of replicas to another. */
+    public List<String> scale(int replicas) {
+        return scale(stream.replicas(), replicas);
+    }
+
+    public List<String> scale(int oldReplicas, int newReplicas) {
+        return new ScaleCommands(context.version(), stream.state()).scale(oldReplicas, newReplicas, this::setReplicas);
+    }
+
+    /** Returns the commands that scale the stream down to its peers, and then up. */
+    public List<String> scaleDownAndUp(int peers, int replicas) {
+        return Lists.concat(List.of(scaleDown(peers)), scale(peers, replicas));
+    }
+
+    public String scaleDown(int replicas) {
+        return setReplicas(Math.min(replicas, stream.replicas()));
+    }
+
+    private String setReplicas(int replicas) {
         return edit(List.of("--replicas=" + replicas), stream.tags(), replicas);
     }
 

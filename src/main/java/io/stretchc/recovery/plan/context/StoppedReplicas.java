@@ -5,7 +5,10 @@ import io.stretchc.cluster.status.HaltedStreamAdvice;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
+import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 
 /** Decides what helps the replicas that have stopped after a write error: a restart, or for a halted stream no plan. */
@@ -27,6 +30,22 @@ public record StoppedReplicas(PlanningContext context) {
         return Messages.format(
                 "The server has stopped %s after a write error. It reports: %s",
                 streams, Messages.sanitizeSentence(errors.get(0).text()));
+    }
+
+    /** A change does not compare a halted stream, so it refuses if that is its target, and otherwise says so. */
+    public PlanResult qualify(PlanResult.NothingToDo result, Scenario.Converge change) {
+        List<StreamId> halted = HaltedStream.in(context.snapshot()).stream()
+                .map(stream -> StreamId.of(stream.stream()))
+                .filter(change::changes)
+                .toList();
+        if (halted.isEmpty()) {
+            return result;
+        }
+        return change.partial()
+                ? new PlanResult.Refused(refuseHaltedStreams())
+                : new PlanResult.NothingToDo(result.why()
+                        + Messages.format(
+                                " That excludes %s, which [rejects|reject] writes; see `stretchc status`.", halted));
     }
 
     /** Returns the cause and the way out of each halted stream. */

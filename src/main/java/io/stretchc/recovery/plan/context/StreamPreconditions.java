@@ -202,8 +202,10 @@ final class StreamPreconditions {
                     Reason.STREAM_NOT_SETTLED,
                     problem + " " + Messages.format("""
                             nats-server does not add the missing peers of `%s`, and its account has no credentials.""", stream.id()),
-                    "Have its owner run `" + owner.scale(stream.peers().size())
-                            + "` and, if enough servers match its placement, `" + owner.scale(stream.replicas())
+                    "Have its owner run `" + owner.scaleDown(stream.peers().size())
+                            + "` and, if enough servers match its placement, `"
+                            + String.join(
+                                    "`, then `", owner.scale(stream.peers().size(), stream.replicas()))
                             + "`. Then run this command again."));
         }
         return List.of(Refusal.of(Reason.STREAM_NOT_SETTLED, """

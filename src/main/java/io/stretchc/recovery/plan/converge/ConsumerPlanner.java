@@ -17,6 +17,7 @@ import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.builder.ConsumerGrowth;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
@@ -122,6 +123,7 @@ final class ConsumerPlanner {
                         refuseTooManyConsumers().stream(),
                         refuseOverlappingFilters(),
                         refuseLossOfInterest(),
+                        differences.stream().flatMap(difference -> refuseUnsafeGrowth(difference).stream()),
                         refuseDeadlock().stream())
                 .flatMap(refusals -> refusals)
                 .toList();
@@ -246,7 +248,8 @@ final class ConsumerPlanner {
     }
 
     private void addUpdate(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {
-        StepDraft step = steps.consumers().edit(stream.id(), difference.name(), difference.changes());
+        List<StreamSettingChange> changes = growth().prepare(steps, difference.name(), difference.changes());
+        StepDraft step = steps.consumers().edit(stream.id(), difference.name(), changes);
         String undo = "restore the previous settings";
         Set<String> settings =
                 difference.changes().stream().map(StreamSettingChange::setting).collect(Collectors.toSet());
@@ -262,6 +265,19 @@ final class ConsumerPlanner {
         } else {
             step.safe(undo).addWithReason(reason);
         }
+    }
+
+    private ConsumerGrowth growth() {
+        return new ConsumerGrowth(context, stream, spec.replicas());
+    }
+
+    private Optional<Refusal> refuseUnsafeGrowth(ConsumerDifference difference) {
+        return growth().explainObstacle(difference.changes())
+                .filter(clause -> difference.kind() == ConsumerDifference.Kind.UPDATE)
+                .map(clause -> Refusal.of(Refusal.Reason.ACCOUNT_LIMIT, """
+                        Consumer `%s` of stream `%s` cannot be scaled. Its account does not allow it: %s.
+
+                        Raise the limits of the account, or change the consumer in the topology.""", difference.name(), stream.id(), clause));
     }
 
     private void warnOfUpdate(ConsumerDifference difference, Set<String> settings, PlanFindings findings) {

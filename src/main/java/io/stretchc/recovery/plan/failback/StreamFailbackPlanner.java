@@ -208,7 +208,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 stream.id(),
                 OwnerTask.State.MISPLACED,
                 "The account does not allow its former number of replicas: " + clause + ". Raise its limits first.",
-                List.of(new OwnerEdits(context, stream).scale(replicas))));
+                new OwnerEdits(context, stream).scale(replicas)));
         return excess.isEmpty();
     }
 
@@ -264,7 +264,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                             stream.id()),
                     "Have its owner run `"
                             + new OwnerEdits(context, stream)
-                                    .scale(stream.holders().size()) + "`, then run this command again."));
+                                    .scaleDown(stream.holders().size()) + "`, then run this command again."));
         }
     }
 

@@ -68,6 +68,9 @@ final class SpareServers {
             if (endsHealthy
                     && scaledTo.getOrDefault(stream, stream.replicas()) < replicas
                     && needsSpareServers(stream, replicas)
+                    && limits.explainUnsafeGrowth(
+                                    stream.state(), scaledTo.getOrDefault(stream, stream.replicas()), replicas)
+                            .isEmpty()
                     && tryReserve(stream, replicas, capacity)) {
                 replicasByStream.put(stream, replicas);
             }

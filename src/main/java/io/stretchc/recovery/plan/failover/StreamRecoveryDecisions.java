@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.status.ScaleCommands;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
@@ -421,7 +422,10 @@ final class StreamRecoveryDecisions {
         int replicas = stream.replicas();
         int holders = stream.holders().size();
         int possible = Math.min(replicas, possiblePeers.size());
-        int finalReplicas = reservations.tryReserveRefill(stream, possible) ? possible : Math.min(possible, holders);
+        boolean canGrow =
+                limits.explainUnsafeGrowth(stream.state(), holders, possible).isEmpty()
+                        && reservations.tryReserveRefill(stream, possible);
+        int finalReplicas = canGrow ? possible : Math.min(possible, holders);
         int interimReplicas = holders == replicas ? holders + 1 : holders;
         Optional<String> excess = limits.reserveScaling(stream.state(), finalReplicas);
         if (excess.isEmpty() && order == RecoveryOrder.MOVES_FIRST && interimReplicas != finalReplicas) {
@@ -444,8 +448,12 @@ final class StreamRecoveryDecisions {
                 && !spareServers.streams().contains(stream)) {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()
                     || OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
+            List<String> commands = failbackKnowsReplicas
+                    ? List.of()
+                    : new ScaleCommands(context.version(), stream.state())
+                            .scale(scaleDown.finalReplicas(), stream.replicas());
             findings.warn(new AvailabilityWarning.StreamScaledDown(
-                    stream.id(), stream.replicas(), scaleDown.finalReplicas(), failbackKnowsReplicas));
+                    stream.id(), stream.replicas(), scaleDown.finalReplicas(), commands));
         }
     }
 

@@ -229,11 +229,13 @@ final class SystemAccountRecovery {
         var owner = new OwnerEdits(context, stream);
         Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
         if (fallbackTags.isEmpty()) {
-            return acceptsWrites(stream) ? List.of() : List.of(owner.scale(finalReplicas(stream)));
+            return acceptsWrites(stream) ? List.of() : owner.scale(finalReplicas(stream));
         }
         String move = owner.move(fallbackTags.get());
         return !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version()) && mayDropLostPeers(stream)
-                ? List.of(owner.scale(finalReplicas(stream)), move, owner.scale(stream.replicas()))
+                ? Lists.concat(
+                        List.of(owner.scaleDown(finalReplicas(stream)), move),
+                        owner.scale(finalReplicas(stream), stream.replicas()))
                 : List.of(move);
     }
 

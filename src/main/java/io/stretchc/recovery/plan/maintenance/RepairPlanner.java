@@ -15,6 +15,7 @@ import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.ConsumerGrowth;
 import io.stretchc.recovery.plan.builder.DamagedStreams;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.context.EnlargedGroups;
@@ -126,6 +127,8 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         // During a failover, the servers that match the placement can be too few to scale the stream up again.
         if (prefersScaling
                 && placements.forStream(stream).canHold(stream.tags(), stream.replicas())
+                && limits.explainUnsafeGrowth(stream.state(), 1, stream.replicas())
+                        .isEmpty()
                 && limits.tryReserveScaling(stream, 1)) {
             scaledStreams.put(stream, damage);
         } else if (move.isPresent()) {
@@ -287,8 +290,13 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
 
     private void scaleConsumer(
             StreamAssessment stream, ConsumerState consumer, StreamSettingChange change, String reason) {
+        List<StreamSettingChange> changes =
+                stream.state().findRenumberedServers().isEmpty()
+                        ? new ConsumerGrowth(context, stream, stream.replicas())
+                                .prepare(steps, consumer.name(), List.of(change))
+                        : List.of(change); // No wait for such a stream ends.
         steps.consumers()
-                .edit(stream.id(), consumer.name(), List.of(change))
+                .edit(stream.id(), consumer.name(), changes)
                 .disruptive("restore the previous value")
                 .addWithReason(reason);
     }

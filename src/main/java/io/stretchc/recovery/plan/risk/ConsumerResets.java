@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.ScaleCommands;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -12,11 +13,11 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
-import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.release.ScaleUp;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,7 +60,9 @@ public final class ConsumerResets {
         }
         action.consumerAction()
                 .filter(edit -> !changesPeersOf(stream))
-                .filter(edit -> edit.changes().contains(ConsumerEdit.scaling(1, ConsumerEdit.AS_MANY_AS_STREAM)))
+                .filter(edit -> Stream.of(1, ScaleUp.INTERIM_REPLICAS)
+                        .anyMatch(before ->
+                                edit.changes().contains(ConsumerEdit.scaling(before, ConsumerEdit.AS_MANY_AS_STREAM))))
                 .ifPresent(edit -> consumersScaledFirst.add(Map.entry(stream, edit.consumer())));
         Peer removedPeer = action.removedStreamPeer();
         if (changesPeers(action)) {
@@ -142,10 +145,10 @@ public final class ConsumerResets {
         if (snapshot.meta().live().leader() != null
                 && stream.members().stream().allMatch(isReachable)
                 && stream.members().size() >= replicas) {
+            var commands = ScaleCommands.of(snapshot, stream);
             reason += Messages.format(
-                    " To keep its position, first run `nats consumer edit --replicas=%s %s`.",
-                    replicas,
-                    ShellWord.joinQuoted(stream.name(), consumers.get(0).name()));
+                    " To keep its position, first give it %s replicas, beginning with `%s`.%s",
+                    replicas, commands.nextConsumerEdit(consumers.get(0).name(), replicas), commands.describeStages());
         }
         return Optional.of(ConsumerLoss.of(stream, consumers, ConsumerLoss.Outcome.LOST, reason));
     }
@@ -175,7 +178,7 @@ public final class ConsumerResets {
         }
         String reason = Messages.format("""
                 Acknowledged messages may be redelivered: nats-server %s can reset consumers when it moves a stream
-                with one replica. To keep their positions, first scale the stream to three replicas.""", version);
+                with one replica. To keep their positions, first scale the stream to three replicas.%s""", version, new ScaleCommands(version, stream).describeStages());
         return Optional.of(ConsumerLoss.of(stream, durable, ConsumerLoss.Outcome.LOST, reason));
     }
 

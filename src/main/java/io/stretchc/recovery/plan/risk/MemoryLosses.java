@@ -4,6 +4,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.cluster.status.ScaleCommands;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -91,7 +92,7 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
         var consumers = new ArrayList<ConsumerLoss>();
         candidates.filter(MemoryLosses::wasEverWritten).forEach(stream -> {
             if (stream.config().isMemoryStorage() && areLastToStop.test(findHolders(stream))) {
-                streams.add(describeMessages(stream, Lists.without(findHolders(stream), down)));
+                streams.add(describeMessages(stream, Lists.without(findHolders(stream), down), snapshot));
             }
             List<String> names = stream.consumers().stream()
                     .filter(consumer -> consumer.durable() && areLastToStop.test(findHolders(consumer, snapshot)))
@@ -100,7 +101,7 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
                     .map(ConsumerState::name)
                     .toList();
             if (!names.isEmpty()) {
-                consumers.add(describePositions(stream, names, stopping));
+                consumers.add(describePositions(stream, names, stopping, snapshot));
             }
         });
         return new MemoryLosses(streams, consumers);
@@ -128,11 +129,15 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
                 .toList();
     }
 
-    private static LossEntry describeMessages(StreamState stream, List<ServerName> holders) {
+    private static LossEntry describeMessages(StreamState stream, List<ServerName> holders, ClusterSnapshot snapshot) {
         long messages = stream.maxOverReplicas(Replica::messages);
-        String reason = Messages.format("""
+        String reason = Messages.format(
+                """
                 The messages are only in memory on %s, which this plan restarts or stops. That deletes %s, and
-                whatever is published until then. To keep them, first give the stream three replicas on different hosts.""", holders, Messages.formatCount(messages, "message"));
+                whatever is published until then. To keep them, first give the stream three replicas on different hosts.%s""",
+                holders,
+                Messages.formatCount(messages, "message"),
+                ScaleCommands.of(snapshot, stream).describeStages());
         return new LossEntry(
                 stream.account(),
                 stream.name(),
@@ -145,10 +150,12 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
                 new LossEntry.Deletion(messages, /* upperBound= */ false));
     }
 
-    private static ConsumerLoss describePositions(StreamState stream, List<String> names, List<ServerName> stopping) {
-        String reason = Messages.format("""
+    private static ConsumerLoss describePositions(
+            StreamState stream, List<String> names, List<ServerName> stopping, ClusterSnapshot snapshot) {
+        String reason = Messages.format(
+                """
                 Messages may be redelivered or skipped: the position is only in memory on %s, which this plan restarts
-                or stops. To keep it, first give the consumer three replicas on different hosts.""", stopping);
+                or stops. To keep it, first give the consumer three replicas on different hosts.%s""", stopping, ScaleCommands.of(snapshot, stream).describeStages());
         return new ConsumerLoss(stream.account(), stream.name(), names, ConsumerLoss.Outcome.LOST, reason);
     }
 

@@ -43,14 +43,15 @@ public sealed interface AvailabilityWarning extends PlanWarning {
         }
     }
 
-    record StreamScaledDown(StreamId stream, int replicas, int finalReplicas, boolean failbackKnowsReplicas)
+    /** A failover that leaves a stream with fewer replicas. It has commands only if the failback does not undo that. */
+    record StreamScaledDown(StreamId stream, int replicas, int finalReplicas, List<String> commands)
             implements AvailabilityWarning {
         @Override
         public String text() {
-            String failback = failbackKnowsReplicas
+            String failback = commands.isEmpty()
                     ? "The failback scales it up again."
-                    : "It is not in the topology, so scale it up manually after the failback: `nats stream edit"
-                            + " --replicas=" + replicas + "`.";
+                    : "It is not in the topology, so scale it up manually after the failback: `"
+                            + String.join("`, then `", commands) + "`.";
             return Messages.format(
                     "Stream `%s` is scaled down from %s to %s, because too few servers survive. %s",
                     stream, replicas, Messages.formatCount(finalReplicas, "replica"), failback);

@@ -50,16 +50,6 @@ public sealed interface DataWarning extends PlanWarning {
     }
 
     /** The account does not allow the two replicas with which a scale-up begins; {@code excess} says why in a clause. */
-    record EmptyReplicaMayLead(StreamId stream, int replicas, String excess) implements DataWarning {
-        @Override
-        public String text() {
-            return Messages.format("""
-                Stream `%s` can lose its messages and consumer positions when it grows from 1 to %s replicas, because
-                the new ones can elect an empty leader. Two replicas in between prevent that, but its account does not
-                allow them: %s. Raise its limits and plan again, or run `stretchc backup` first.""", stream, replicas, excess);
-        }
-    }
-
     record SubjectsDropped(StreamId stream, List<String> subjects) implements DataWarning {
         @Override
         public String text() {

@@ -18,7 +18,6 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.plan.warning.AvailabilityWarning;
-import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
@@ -49,23 +48,16 @@ class AccountLimitsTest {
         PlanResult result = result(world, CHANGE, tier(AccountTier.ANY_REPLICAS, AccountTier.UNLIMITED));
 
         assertThat(listScalings(result)).containsExactly(2, 3);
-        assertThat(((PlanResult.Planned) result).warnings())
-                .noneMatch(DataWarning.EmptyReplicaMayLead.class::isInstance);
     }
 
     @Test
-    void withoutATierForTwoReplicasThePlanWarnsOfAnEmptyLeader() {
+    void withoutATierForTwoReplicasTheScaleUpIsRefused() {
         ClusterFixture world = Tenants.healthy("2.10.27").with("foo", withOneReplica());
 
         PlanResult result = result(world, CHANGE, tier(1, AccountTier.UNLIMITED), tier(3, AccountTier.UNLIMITED));
 
-        assertThat(listScalings(result)).containsExactly(3);
-        assertThat(((PlanResult.Planned) result).warnings())
-                .filteredOn(DataWarning.EmptyReplicaMayLead.class::isInstance)
-                .singleElement()
-                .extracting(PlanWarning::text)
-                .asString()
-                .contains("foo`", "no tier R2");
+        assertThat(LostSite.refusedFor(Refusal.Reason.ACCOUNT_LIMIT, result).problem())
+                .contains("`foo`", "no tier R2", "empty leader");
     }
 
     private static List<Integer> listScalings(PlanResult result) {
@@ -125,6 +117,22 @@ class AccountLimitsTest {
         assertThat(plan.streamsLeftToOwners())
                 .containsExactly(Map.entry(new StreamId("APP", "wide"), OwnerTask.State.UNDER_REPLICATED));
         assertThat(plan.displayName(new StreamId("APP", "wide"))).isEqualTo("Billing/wide");
+    }
+
+    @Test
+    void withoutATierForTwoReplicasAFailoverDoesNotGrowASingleReplica() {
+        ClusterFixture world = Tenants.healthy("2.10.27");
+        ClusterFixture.Stream stream = Tenants.add(world, "pinned", "us_1", "us_2", "emea_1");
+        stream.account = "APP";
+        stream.placement = List.of("ha:1");
+        world.without("foo").killed("us_1", "us_2", "us_3").leaderless();
+        var failover = new Scenario.Recover(Tenants.US);
+        AccountTier single = tier(1, AccountTier.UNLIMITED);
+        AccountTier triple = tier(3, AccountTier.UNLIMITED);
+
+        assertThat(listScalings(result(world, failover, single, tier(2, AccountTier.UNLIMITED), triple)))
+                .containsExactly(1, 2, 3);
+        assertThat(listScalings(result(world, failover, single, triple))).containsExactly(1);
     }
 
     private static ClusterFixture.Stream withOneReplica() {

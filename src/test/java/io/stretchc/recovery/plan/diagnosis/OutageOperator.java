@@ -355,7 +355,7 @@ final class OutageOperator {
                     new RemoveStreamPeer(stream, new ServerName(words.get(words.size() - 1)).peerId(), null));
         } else if (!replicas.isEmpty()) {
             cluster.runCommand(new ScaleStream(stream, Integer.parseInt(replicas.get(0))));
-        } else if (!words.contains("step-down")) {
+        } else if (!words.contains("step-down") && !words.contains("until")) {
             cluster.runCommand(new MoveStream(stream, valuesOf("--tag=", words)));
         }
     }

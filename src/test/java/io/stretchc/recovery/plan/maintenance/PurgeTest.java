@@ -262,7 +262,7 @@ class PurgeTest {
 
         assertThat(LostSite.planned(plan(world)).consumers()).singleElement().satisfies(loss -> {
             assertThat(loss.outcome()).isEqualTo(ConsumerLoss.Outcome.LOST);
-            assertThat(loss.reason()).contains("`nats consumer edit --replicas=3 foo dur`");
+            assertThat(loss.reason()).contains("`nats consumer edit --replicas=2 foo dur`");
         });
     }
 }

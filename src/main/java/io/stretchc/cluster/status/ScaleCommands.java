@@ -1,0 +1,93 @@
+package io.stretchc.cluster.status;
+
+import static io.stretchc.cluster.status.DisplayedArgument.quote;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.ScaleUp;
+import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/** Formats the commands and the advice with which a person adds replicas, in the stages of {@link ScaleUp}. */
+public record ScaleCommands(ServerVersion version, StreamState stream) {
+
+    /** The fewest replicas that keep a quorum without one of them. */
+    public static final int FAULT_TOLERANT_REPLICAS = 3;
+
+    private static final int CONSUMERS_PER_PAGE = 256;
+    private static final String HAS_CURRENT_FOLLOWER = "[.cluster.replicas[]?.current] == [true]";
+
+    /** Other consumers keep their single replica. */
+    private static final String CONSUMERS_HAVE_CURRENT_FOLLOWERS = ".missing == null and all(.consumers[];"
+            + " .config.durable_name == null or .config.num_replicas == 1 or " + HAS_CURRENT_FOLLOWER + ")";
+
+    public static ScaleCommands of(ClusterSnapshot snapshot, StreamState stream) {
+        return new ScaleCommands(snapshot.oldestVersion().orElse(ServerFact.SUPPORTED.since()), stream);
+    }
+
+    /** Returns the one command towards a number of replicas that is safe while the present ones are current. */
+    public String nextEdit(int replicas) {
+        return edit("--replicas="
+                + ScaleUp.stages(version, stream.config().replicas(), replicas).get(0));
+    }
+
+    /** Returns the same for a consumer with one replica. */
+    public String nextConsumerEdit(String consumer, int replicas) {
+        return "nats consumer edit --replicas="
+                + ScaleUp.stages(version, 1, replicas).get(0) + " " + operands(stream.name(), consumer);
+    }
+
+    /** Returns commands that can run one after the other. */
+    public List<String> scale(int oldReplicas, int newReplicas) {
+        return scale(oldReplicas, newReplicas, replicas -> edit("-f --replicas=" + replicas));
+    }
+
+    /** Like {@link #scale(int, int)}, with another command that sets a number of replicas. */
+    public List<String> scale(int oldReplicas, int newReplicas, IntFunction<String> edit) {
+        var commands = new ArrayList<String>();
+        for (int replicas : ScaleUp.stages(version, oldReplicas, newReplicas)) {
+            if (!commands.isEmpty()) {
+                commands.add(awaitSecondReplicas());
+            }
+            commands.add(edit.apply(replicas));
+        }
+        return commands;
+    }
+
+    /** Returns a sentence to append to the advice to go from one replica to three; empty if that needs no care. */
+    public String describeStages() {
+        return ScaleUp.needsInterimReplicas(version, 1, FAULT_TOLERANT_REPLICAS)
+                ? " Add one replica at a time, each when all others are current: several empty ones can elect an empty leader."
+                : "";
+    }
+
+    private String edit(String options) {
+        return "nats stream edit " + options + " " + operands(stream.name());
+    }
+
+    /** Never ends unless the stream and its consumers are seen with a current follower. */
+    private String awaitSecondReplicas() {
+        var checks = new ArrayList<String>();
+        checks.add(check("STREAM.INFO", "{}", HAS_CURRENT_FOLLOWER));
+        for (int offset = 0; offset <= stream.consumers().size(); offset += CONSUMERS_PER_PAGE) {
+            checks.add(check("CONSUMER.LIST", "{\"offset\":" + offset + "}", CONSUMERS_HAVE_CURRENT_FOLLOWERS));
+        }
+        return "until " + String.join(" && ", checks) + "; do sleep 1; done";
+    }
+
+    private String check(String operation, String request, String filter) {
+        return "nats request --raw " + quote("$JS.API." + operation + "." + stream.name()) + " " + quote(request)
+                + " | jq " + quote(filter) + " | grep -qx true";
+    }
+
+    /** The CLI takes a word that starts with a dash for an option, and one with {@code @} for a file of arguments. */
+    private static String operands(String... names) {
+        List<String> words = List.of(names);
+        String separator = words.stream().anyMatch(name -> name.startsWith("-") || name.startsWith("@")) ? "-- " : "";
+        return separator
+                + String.join(" ", words.stream().map(DisplayedArgument::quote).toList());
+    }
+}
