@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @DisabledOnOs(OS.WINDOWS)
 final class PrintedScaleUpIT {
-    private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.10.27", 3, 21_760);
+    private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 3, 21_760);
     private static final List<String> SERVERS = List.of("n1", "n2", "n3");
 
     @Test

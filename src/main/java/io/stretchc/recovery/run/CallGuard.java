@@ -40,6 +40,7 @@ record CallGuard(ApplySession session) {
             return Optional.of("the approval may not cover the data at risk");
         }
         session.loadGuard().stopIfRejected(step, snapshot);
+        GrowthGuard.stopIfUnsafe(step, snapshot);
         return Optional.empty();
     }
 

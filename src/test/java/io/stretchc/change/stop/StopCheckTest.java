@@ -108,6 +108,24 @@ class StopCheckTest {
     }
 
     @Test
+    void replicasAreAdvisedOneAtATimeAndOnlyWhileAllAreCurrent() {
+        ClusterFixture world = ClusterFixture.healthy();
+        var cache = new ClusterFixture.Stream("us_3");
+        cache.replicas = 1;
+        cache.storage = "memory";
+        assertThat(obstacles(world.with("cache", cache), "us_3").toString())
+                .contains("--replicas=2 cache")
+                .doesNotContain("--replicas=3");
+
+        var pair = new ClusterFixture.Stream("us_3", "emea_3");
+        pair.replicas = 2;
+        assertThat(obstacles(world.with("cache", pair), "us_3").toString()).contains("--replicas=3 cache");
+
+        pair.consumerMembers = List.of("us_3");
+        assertThat(obstacles(world, "us_3").toString()).doesNotContain("--replicas");
+    }
+
+    @Test
     void aStreamMoveOnOtherServersIsAnObstacle() {
         ClusterFixture world = ClusterFixture.healthy();
         world.with("moving", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3", "us_3"));

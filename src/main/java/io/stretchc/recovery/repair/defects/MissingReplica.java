@@ -161,6 +161,7 @@ final class MissingReplica extends Defect {
         Optional<Repair> begin(ClusterSnapshot snapshot) {
             return findUnderReplicated(snapshot)
                     .filter(state -> !isScaledDown(snapshot) && !awaitsOfflineMark(snapshot))
+                    .filter(state -> canGrowInStages(state, snapshot))
                     .flatMap(state -> Repair.ofAny(
                             "it is under-replicated, and the meta leader is not adding a replica",
                             Groups.scaleDown(state, state.members().size())))
@@ -170,7 +171,7 @@ final class MissingReplica extends Defect {
         Optional<Repair> finish(ClusterSnapshot snapshot) {
             return findUnderReplicated(snapshot)
                     .filter(state -> isScaledDown(snapshot) && !isCopyingConsumers(state, snapshot))
-                    .map(state -> new ScaleStream(stream, chooseNextReplicas(state, snapshot)))
+                    .map(state -> new ScaleStream(stream, stagesOf(state).get(0)))
                     .map(scaling -> Repair.of("it is scaled below the replicas that the plan awaits", scaling)
                             .onBehalfOf(step));
         }
@@ -212,19 +213,17 @@ final class MissingReplica extends Defect {
                             .allMatch(peer -> peer.keepsUp() && Groups.isReachable(peer, snapshot)));
         }
 
-        private int chooseNextReplicas(StreamState state, ClusterSnapshot snapshot) {
-            boolean needsInterimReplicas = ScaleUp.needsInterimReplicas(
-                    site.plan().version(), state.members().size(), awaitedReplicas());
-            return needsInterimReplicas && allowsInterimReplicas(state, snapshot)
-                    ? ScaleUp.INTERIM_REPLICAS
-                    : awaitedReplicas();
+        private List<Integer> stagesOf(StreamState state) {
+            return ScaleUp.stages(site.plan().version(), state.members().size(), awaitedReplicas());
         }
 
-        private boolean allowsInterimReplicas(StreamState state, ClusterSnapshot snapshot) {
-            return new JetStreamLimits(site.topology().source(), snapshot)
-                    .account(state.account())
-                    .flatMap(account -> account.explainExcessOfScaling(List.of(state), ScaleUp.INTERIM_REPLICAS))
-                    .isEmpty();
+        private boolean canGrowInStages(StreamState state, ClusterSnapshot snapshot) {
+            return stagesOf(state).size() == 1
+                    || new JetStreamLimits(site.topology().source(), snapshot)
+                            .account(state.account())
+                            .flatMap(
+                                    account -> account.explainExcessOfScaling(List.of(state), ScaleUp.INTERIM_REPLICAS))
+                            .isEmpty();
         }
 
         /** Until the second replica of a consumer is current, it is as empty as those that follow. */

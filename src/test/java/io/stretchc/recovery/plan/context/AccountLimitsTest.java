@@ -122,9 +122,7 @@ class AccountLimitsTest {
     @Test
     void withoutATierForTwoReplicasAFailoverDoesNotGrowASingleReplica() {
         ClusterFixture world = Tenants.healthy("2.10.27");
-        ClusterFixture.Stream stream = Tenants.add(world, "pinned", "us_1", "us_2", "emea_1");
-        stream.account = "APP";
-        stream.placement = List.of("ha:1");
+        Tenants.add(world, "wide", "us_1", "us_2", "us_3", "emea_1").account = "APP";
         world.without("foo").killed("us_1", "us_2", "us_3").leaderless();
         var failover = new Scenario.Recover(Tenants.US);
         AccountTier single = tier(1, AccountTier.UNLIMITED);
