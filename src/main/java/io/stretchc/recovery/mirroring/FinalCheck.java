@@ -4,6 +4,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirroringProblem.Kind;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
@@ -53,6 +54,11 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
                     observations.lastSeen(), List.of()); // It only starts servers, and has no roles to check.
         }
         warnOfUnpromoted();
+        List<StreamId> leftOut = findLeftOutWithoutLeader();
+        if (!leftOut.isEmpty()) {
+            warnings.accept(Messages.format(
+                    "%s [has|have] no leader, and [was|were] left out. `stretchc status` shows the cause.", leftOut));
+        }
         Clock clock = setup.clock();
         long progressNanos = clock.nanos();
         int fewest = Integer.MAX_VALUE;
@@ -96,11 +102,26 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
 
     /** The plan has said that it leaves the others alone. */
     private Set<StreamId> findStreamsInScope() {
-        Set<StreamId> unpromoted = Set.copyOf(findUnpromoted());
+        Set<StreamId> leftAlone = Set.copyOf(Lists.concat(findUnpromoted(), findLeftOutWithoutLeader()));
         return setup.topology().source().streams().stream()
                 .map(StreamId::of)
-                .filter(stream -> !unpromoted.contains(stream))
+                .filter(stream -> !leftAlone.contains(stream))
                 .collect(Collectors.toSet());
+    }
+
+    /** See {@link HaltedSiteStreams}. */
+    private List<StreamId> findLeftOutWithoutLeader() {
+        Set<String> omitted = setup.plan().stages().stream()
+                .filter(stage -> stage.kind() == Stage.Kind.AWAIT_MIRRORS)
+                .flatMap(stage -> stage.view().omittedStreams().stream())
+                .collect(Collectors.toSet());
+        return observations.lastSeen().sites().values().stream()
+                .flatMap(site -> site.streams().values().stream())
+                .filter(stream ->
+                        !stream.hasLeader() && omitted.contains(stream.id().path()))
+                .map(SiteStream::id)
+                .distinct()
+                .toList();
     }
 
     private List<StreamId> findUnpromoted() {

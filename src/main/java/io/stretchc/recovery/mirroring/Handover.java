@@ -5,7 +5,9 @@ import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Adds the stages with which one site hands the work of the primary over to the other. */
@@ -112,8 +114,18 @@ final class Handover {
                 .forEach(kind -> draft.add(kind, primary));
     }
 
-    /** Adds the stages that exchange the roles. */
+    /** Adds the stages that exchange the roles. A stream that no plan repairs defers them, or refuses the plan. */
     void addSwitchover() {
+        Optional<Refusal> obstacle = draft.refuseSwitchoverForHaltedStreams();
+        if (obstacle.isPresent()) {
+            if (isUnfinished()) {
+                draft.warn(new MirroringWarning.FurtherChangesDeferred(
+                        obstacle.get().problem()));
+            } else {
+                draft.refuse(obstacle.get());
+            }
+            return;
+        }
         SiteRoles next = primary.roles().afterSwitchoverTo(standby.site());
         SiteView successor = SiteView.of(standby.site(), next);
         SiteView former = SiteView.of(primary.site(), next);

@@ -10,6 +10,7 @@ import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StepId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +21,11 @@ final class PlanDraft {
     private final List<StreamOutlook> outlooks = new ArrayList<>();
     private final List<MirroringWarning> warnings = new ArrayList<>();
     private final List<Refusal> refusals = new ArrayList<>();
+    private final HaltedSiteStreams halted;
 
     PlanDraft(MirroredPlanner.Input input) {
         this.input = input;
+        halted = new HaltedSiteStreams(input.state());
     }
 
     void add(Stage.Kind kind, SiteView view) {
@@ -37,13 +40,26 @@ final class PlanDraft {
         stages.add(new Stage(new StepId(earlier == 0 ? base : base + "~" + (earlier + 1)), kind, view, plan));
     }
 
-    /** Adds the next plan of a site, if it has one. Returns the refusals instead of recording them. */
+    /**
+     * Adds the next plan of a site, if it has one. Returns the refusals instead of recording them. A halted stream refuses
+     * only a plan that has no other work.
+     */
     List<Refusal> tryAddSitePlan(SiteView view) throws QueryFault {
         PlanResult result = input.sitePlanner().plan(view);
         if (result instanceof PlanResult.Planned planned && !planned.plan().isEmpty()) {
             add(Stage.Kind.CHANGE_SITE, view, planned.plan());
         }
-        return result instanceof PlanResult.Refused refused ? refused.reasons() : List.of();
+        return halted.absorb(view.site(), result);
+    }
+
+    /** Returns why no switchover is possible while a site has a stream that no plan repairs; empty if none has. */
+    Optional<Refusal> refuseSwitchoverForHaltedStreams() {
+        return halted.ids().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Refusal.of(Refusal.Reason.STREAM_HALTED, """
+                        A switchover needs all streams, but %s [has|have] no leader, and no plan can repair that.
+
+                        `stretchc status TOPOLOGY` shows the cause and the repair.""", halted.ids()));
     }
 
     void addSitePlan(SiteView view) throws QueryFault {
@@ -79,6 +95,9 @@ final class PlanDraft {
         if (isRefused()) {
             return new MirroredPlanResult.Refused(List.copyOf(refusals));
         }
+        if (stages.isEmpty() && !halted.refusals().isEmpty()) {
+            return new MirroredPlanResult.Refused(halted.refusals());
+        }
         var plan = new MirroredPlan(
                 operation,
                 input.topology().name(),
@@ -86,8 +105,11 @@ final class PlanDraft {
                 input.state().roles().orElse(null),
                 lostSite,
                 List.copyOf(outlooks),
-                warnings.stream().map(MirroringWarning::text).toList(),
-                List.copyOf(stages),
+                Stream.concat(
+                                warnings.stream().map(MirroringWarning::text),
+                                halted.refusals().stream().map(Refusal::problem))
+                        .toList(),
+                stages.stream().map(halted::leaveOutOf).toList(),
                 findConsumersAtRisk(),
                 warnings.stream().anyMatch(MirroringWarning.FurtherChangesDeferred.class::isInstance));
         return MirroredSimulator.findObstacle(plan, input.topology(), input.state())
