@@ -21,9 +21,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds the streams with one replica that are not subscribed to their subjects. Without {@link
- * ServerFact#LAST_REPLICA_TAKES_OVER}, a follower that becomes the only replica reports itself as the leader, but never
- * starts a leader's work. Only SUBSZ shows that. A client of the same server that subscribes to exactly the same
+ * Finds the streams whose leader is not subscribed to their subjects, which only SUBSZ shows. That has three causes:
+ *
+ * <ul>
+ *   <li>Without {@link ServerFact#LAST_REPLICA_TAKES_OVER}, a follower that becomes the only replica reports itself as the
+ *       leader, but never starts a leader's work.
+ *   <li>Without {@link ServerFact#STREAMS_SURVIVE_EXPIRY}, the expiry of an account closes the internal clients of its streams.
+ *   <li>The streams of a restored account start without their assignments.
+ * </ul>
+ *
+ * <p>A client of the same server that subscribes to exactly the same
  * subjects hides it.
  */
 record SubscriptionProbe(ClusterQuery system, Timeouts timeouts) {
@@ -42,14 +49,13 @@ record SubscriptionProbe(ClusterQuery system, Timeouts timeouts) {
     }
 
     private ServerState check(ServerState server, ClusterSnapshot snapshot) throws QueryFault {
-        if (ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(server.version())
-                || ServerHealth.UNANSWERED.equals(server.live().health())) {
+        if (ServerHealth.UNANSWERED.equals(server.live().health())) {
             return server;
         }
         List<StreamState> streams = snapshot.streams().stream()
-                .filter(stream -> stream.members().size() == 1
-                        && server.name().equals(stream.live().leader())
-                        && !stream.config().subjects().isEmpty())
+                .filter(stream -> server.name().equals(stream.live().leader())
+                        && !stream.config().subjects().isEmpty()
+                        && mayBeInactive(stream, server, snapshot))
                 .filter(stream -> snapshot.account(stream.account())
                         .map(account -> account.isActive() && !account.hasStoppedStreams())
                         .orElse(true))
@@ -65,6 +71,15 @@ record SubscriptionProbe(ClusterQuery system, Timeouts timeouts) {
                         .map(stream -> new ServerHealth.InactiveStream(stream.account(), stream.name()))
                         .toList(),
                 /* subscriptionsUnknown= */ inactive.isEmpty()));
+    }
+
+    private static boolean mayBeInactive(StreamState stream, ServerState leader, ClusterSnapshot snapshot) {
+        if (stream.members().size() == 1 && !ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(leader.version())) {
+            return true;
+        }
+        return snapshot.account(stream.account()).isPresent()
+                && (stream.live().raftGroup() == null
+                        || !ServerFact.STREAMS_SURVIVE_EXPIRY.isTrueFor(leader.version()));
     }
 
     /** Returns those of the streams that are still unchanged and unsubscribed in a second check; empty if unknown. */
@@ -98,10 +113,18 @@ record SubscriptionProbe(ClusterQuery system, Timeouts timeouts) {
 
     private static boolean isUnchanged(StreamState stream, JsonNode detail) {
         return detail.path("name").asText().equals(stream.name())
-                && detail.at("/cluster/replicas").isEmpty()
+                && hasSameLeader(stream, detail.path("cluster"))
                 && detail.at("/config/subjects")
                         .valueStream()
                         .anyMatch(subject -> subject.asText().equals(subjectOf(stream)));
+    }
+
+    private static boolean hasSameLeader(StreamState stream, JsonNode group) {
+        return stream.members().size() == 1
+                ? group.path("replicas").isEmpty()
+                : group.path("leader")
+                        .asText()
+                        .equals(String.valueOf(stream.live().leader()));
     }
 
     /** One page usually has all subscriptions of an account. A stream that is not on it gets a request of its own. */

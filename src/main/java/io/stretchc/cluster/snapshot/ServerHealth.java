@@ -1,6 +1,7 @@
 package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  *
  * @param answered whether the server gave a result
  * @param errors those that two checks in a row have reported
- * @param inactiveStreams the streams whose only replica is on this server, and receives no messages
+ * @param inactiveStreams the streams that this server leads, and that receive no messages
  * @param subscriptionsUnknown whether the server has not answered a request that would show such streams
  */
 public record ServerHealth(
@@ -40,7 +41,16 @@ public record ServerHealth(
         return health == null ? List.of() : health.inactiveStreams();
     }
 
-    /** A stream whose only replica reports itself as the leader, but never subscribed to the stream's subjects. */
+    /** Returns the inactive streams that need a restart of a server. Followers have the same defect as their leader. */
+    public static List<StreamState> inactiveStreamsOn(ServerName server, ClusterSnapshot snapshot) {
+        return snapshot.servers().stream()
+                .flatMap(leader -> inactiveStreamsOf(leader).stream())
+                .flatMap(inactive -> snapshot.stream(inactive.account(), inactive.stream()).stream())
+                .filter(stream -> stream.hasMember(server))
+                .toList();
+    }
+
+    /** A stream whose leader is not subscribed to the stream's subjects. */
     public record InactiveStream(
             @JsonProperty("account") String account,
             @JsonProperty("stream") String stream) {}

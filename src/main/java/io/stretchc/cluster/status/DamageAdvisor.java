@@ -35,12 +35,13 @@ record DamageAdvisor(StatusInputs inputs) {
                     again while they run.""", withoutGroups)));
             }
             List<ServerName> withInactiveStreams = inputs.membership()
-                    .respondingNames(
-                            server -> !ServerHealth.inactiveStreamsOf(server).isEmpty());
+                    .respondingNames(server -> !ServerHealth.inactiveStreamsOn(
+                                    server.name(), inputs.context().snapshot())
+                            .isEmpty());
             if (!withInactiveStreams.isEmpty()) {
                 steps.add(NextStep.manual(Messages.format("""
-                    To make the streams with one replica on %s accept writes, give them a second replica, or restart
-                    [that server|those servers]. A restart deletes messages that are only in memory there.""", withInactiveStreams)));
+                    To make the streams on %s accept writes, restart [that server|those servers, one at a time]. A
+                    restart deletes messages that are only in memory there.%s""", withInactiveStreams, describeAlternativeToRestart())));
             }
             List<ServerName> blocked = BlockedPeers.in(inputs.context().snapshot());
             if (!blocked.isEmpty()) {
@@ -59,6 +60,13 @@ record DamageAdvisor(StatusInputs inputs) {
                     .ifPresent(steps::add);
         }
         return steps;
+    }
+
+    /** In operator mode, the cause may be the account, and then only a restart helps. */
+    private String describeAlternativeToRestart() {
+        return inputs.context().snapshot().accounts().isEmpty()
+                ? " A second replica makes them accept writes too."
+                : "";
     }
 
     private Optional<NextStep> adviseFirst(ProblemKind kind, Function<StreamState, Optional<NextStep>> advice) {

@@ -11,6 +11,8 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Reports the errors that the servers find in their own health checks. */
@@ -23,7 +25,7 @@ final class ServerHealthChecks {
     static void checkHealth(CheckContext context, FindingCollector findings) {
         for (ServerState server : context.membership().responding()) {
             server.stoppedReplicas().forEach(error -> reportStopped(server.name(), error, findings));
-            checkSubscriptions(server, findings);
+            checkSubscriptions(context, server, findings);
             List<String> errors = server.healthErrors().stream()
                     .filter(error -> !error.stopped() && !context.unloaded().explains(server.name(), error))
                     .map(error -> Messages.sanitizeSentence(error.text()))
@@ -50,7 +52,7 @@ final class ServerHealthChecks {
         }
     }
 
-    private static void checkSubscriptions(ServerState server, FindingCollector findings) {
+    private static void checkSubscriptions(CheckContext context, ServerState server, FindingCollector findings) {
         for (ServerHealth.InactiveStream stream : ServerHealth.inactiveStreamsOf(server)) {
             findings.addStreamProblem(
                     Invariant.IV204,
@@ -59,17 +61,32 @@ final class ServerHealthChecks {
                     stream.stream(),
                     List.of(server.name()),
                     text("""
-                    The stream rejects writes: its only replica, on `%s`, is not subscribed to its subjects. On
-                    nats-server %s, a follower does not take over when it is scaled to one replica.""", server.name(), server.version()));
+                    The stream rejects writes: its leader, `%s`, is not subscribed to its subjects. %s""", server.name(), explainInactivity(context, server, stream)));
         }
         ServerHealth health = server.live().health();
         if (health != null && health.subscriptionsUnknown()) {
             String sentence = text("""
-                    A stream with one replica that rejects writes may be missed: `%s` did not report its subscriptions.""", server.name());
+                    A stream that rejects writes may be missed: `%s` did not report its subscriptions.""", server.name());
             findings.addClusterProblem(
                     null, ProblemKind.HEALTH_CHECK_FAILS, SERVERS, List.of(server.name()), "%s", sentence);
             findings.addUnknown(Invariant.IV204, SERVERS, "%s", sentence);
         }
+    }
+
+    /** Servers keep no record of an expiry or a deletion of an account, so these are only possible causes. */
+    private static String explainInactivity(
+            CheckContext context, ServerState leader, ServerHealth.InactiveStream stream) {
+        var causes = new ArrayList<String>();
+        if (context.snapshot().account(stream.account()).isPresent()) {
+            causes.add("its account was renewed or restored while the server ran");
+        }
+        boolean hasOneReplica = context.snapshot().stream(stream.account(), stream.stream())
+                .filter(state -> state.members().size() == 1)
+                .isPresent();
+        if (causes.isEmpty() || (hasOneReplica && !ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(leader.version()))) {
+            causes.add("it was scaled to one replica while that was a follower");
+        }
+        return text("On nats-server %s, that happens if %s.", leader.version(), String.join(", or if ", causes));
     }
 
     private static void reportStopped(ServerName server, Failure error, FindingCollector findings) {

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.StreamStatus.Condition;
 import io.stretchc.cluster.status.StreamStatus.Writable;
@@ -67,7 +68,8 @@ record StreamStatusReader(CheckContext context) {
                 writableOf(stream, problems),
                 List.copyOf(details),
                 problems.stream()
-                        .filter(p -> !FULLY_SHOWN_IN_ROW.contains(p.kind()))
+                        .filter(p -> !FULLY_SHOWN_IN_ROW.contains(p.kind())
+                                || (p.kind() == ProblemKind.NO_LEADER && isInactive(stream)))
                         .toList());
     }
 
@@ -92,6 +94,9 @@ record StreamStatusReader(CheckContext context) {
         if (stream == null || (kind != ProblemKind.NO_LEADER && kind != ProblemKind.REPLICA_UNREACHABLE)) {
             return kind.title();
         }
+        if (kind == ProblemKind.NO_LEADER && isInactive(stream)) {
+            return "not subscribed to its subjects";
+        }
         if (faultTolerance(stream) >= 0) {
             return kind == ProblemKind.NO_LEADER ? "election pending" : "fault tolerance " + faultTolerance(stream);
         }
@@ -114,7 +119,7 @@ record StreamStatusReader(CheckContext context) {
         if (stream.live().leader() == null || faultTolerance(stream) < 0 || isLeaderStorageFull(stream)) {
             return Writable.NO;
         }
-        if (Problem.containsKind(problems, ProblemKind.ACCOUNT_FULL)) {
+        if (Problem.containsKind(problems, ProblemKind.ACCOUNT_FULL) || isInactive(stream)) {
             return Writable.NO;
         }
         boolean mayBeFull = Problem.containsKind(problems, ProblemKind.LIMIT_NEAR)
@@ -142,6 +147,15 @@ record StreamStatusReader(CheckContext context) {
                 .filter(m -> !context.membership().isDownOrJetStreamDisabled(m))
                 .filter(m -> !ServerHealthChecks.hasStopped(context, stream, m))
                 .count();
+    }
+
+    private boolean isInactive(@Nullable StreamState stream) {
+        return stream != null
+                && Optional.ofNullable(stream.live().leader())
+                        .flatMap(leader -> context.snapshot().server(leader))
+                        .filter(leader -> ServerHealth.inactiveStreamsOf(leader)
+                                .contains(new ServerHealth.InactiveStream(stream.account(), stream.name())))
+                        .isPresent();
     }
 
     private boolean isLeaderStorageFull(StreamState stream) {

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Decides which servers may restart for their {@linkplain ServerHealth.InactiveStream inactive streams}. More replicas
- * activate such a stream too, so no plan gives up data in memory for it.
+ * Decides which servers may restart for their {@linkplain ServerHealth.InactiveStream inactive streams}. Such a stream
+ * loses nothing by waiting, so no plan gives up data in memory for it.
  */
 public final class InactiveStreams {
     private InactiveStreams() {}
 
     /** Returns the servers that have inactive streams, and lose nothing by a restart. */
     public static List<ServerName> findServersToRestart(PlanningContext context) {
-        return context.findRunning(
-                server -> !ServerHealth.inactiveStreamsOf(server).isEmpty()
-                        && findDataOnlyInMemory(context, server.name()).isEmpty());
+        return context.findRunning(server -> !ServerHealth.inactiveStreamsOn(server.name(), context.snapshot())
+                        .isEmpty()
+                && findDataOnlyInMemory(context, server.name()).isEmpty());
     }
 
     /** Returns the streams with messages or consumer positions of which only a server's memory has a reachable copy. */

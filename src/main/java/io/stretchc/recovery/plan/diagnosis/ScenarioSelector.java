@@ -645,8 +645,7 @@ public final class ScenarioSelector {
         List<ServerName> inactive = InactiveStreams.findServersToRestart(context);
         if (stopped.isEmpty() && !inactive.isEmpty()) {
             return tryPlan(
-                    Messages.format("Streams with one replica reject writes until a restart of %s.", inactive),
-                    new Scenario.Refill());
+                    Messages.format("Streams reject writes until a restart of %s.", inactive), new Scenario.Refill());
         }
         String reason = stopped.isEmpty()
                 ? Messages.format(

@@ -56,7 +56,7 @@ final class LastReplicaRestarts {
         for (ServerState server : context.reachableServers().values()) {
             ServerHealth.inactiveStreamsOf(server).stream()
                     .map(stream -> new StreamId(stream.account(), stream.stream()))
-                    .filter(stream -> !scaledUp.contains(stream))
+                    .filter(stream -> !scaledUp.contains(stream) && hasOneReplica(stream))
                     .forEach(stream -> add(server.name(), stream));
         }
         for (ServerName server : List.copyOf(streamsByServer.keySet())) {
@@ -69,6 +69,13 @@ final class LastReplicaRestarts {
                                 findings.leaveToOwner(stream, OwnerTask.State.UNAVAILABLE, reason, List.of()));
             });
         }
+    }
+
+    /** Others need a restart of all their servers, which is left to the next plan. */
+    private boolean hasOneReplica(StreamId stream) {
+        return stream.in(context.snapshot())
+                .filter(state -> state.members().size() == 1)
+                .isPresent();
     }
 
     private Optional<String> describeObstacle(ServerName server) {

@@ -3,7 +3,6 @@ package io.stretchc.recovery.plan.maintenance;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ServerHealth;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
@@ -206,7 +205,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
             return "Each damaged replica is discarded, and copied again from a complete one. Consumers keep their positions.";
         }
         return stopped.serversToRestart().isEmpty()
-                ? "A follower that has become the only replica of its stream takes over only when its server restarts."
+                ? "A stream that is not subscribed to its subjects accepts writes again when its servers have restarted."
                 : "A replica that has stopped after a write error continues only when its server restarts.";
     }
 
@@ -242,11 +241,10 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         if (stopped.serversToRestart().contains(server)) {
             return stopped.explainRestart(server);
         }
-        ServerState state = context.snapshot().server(server).orElseThrow();
         return Messages.format(
-                "The only replica of %s accepts writes only after a restart.",
-                ServerHealth.inactiveStreamsOf(state).stream()
-                        .map(stream -> StreamPath.of(stream.account(), stream.stream()))
+                "%s [accepts|accept] writes only after a restart of this server.",
+                ServerHealth.inactiveStreamsOn(server, context.snapshot()).stream()
+                        .map(stream -> StreamPath.of(stream.account(), stream.name()))
                         .toList());
     }
 
