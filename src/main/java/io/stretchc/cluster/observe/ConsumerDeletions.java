@@ -1,9 +1,12 @@
 package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.snapshot.ConsumerDeletion;
+import io.stretchc.cluster.snapshot.ConsumerDeletion.Outcome;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.platform.json.JsonText;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -103,6 +106,22 @@ public final class ConsumerDeletions {
 
     public synchronized List<ConsumerDeletion> confirmed() {
         return List.copyOf(confirmed.values());
+    }
+
+    /** Asks the leader of the deleted consumer, because another replica may have yet to apply the deletion. */
+    public static Outcome readOutcome(ConsumerDeletion deletion, ClusterQuery connection, Duration timeout)
+            throws QueryFault {
+        JsonNode info = connection
+                .ask("$JS.API.CONSUMER.INFO." + keyOf(deletion.stream(), deletion.consumer()), "", timeout)
+                .tree();
+        boolean isBack = info.path("cluster").hasNonNull("leader")
+                && StreamReading.parseTime(info.path("created"))
+                        .filter(deletion.created()::equals)
+                        .isPresent();
+        if (!isBack) {
+            return Outcome.NOT_SEEN_AGAIN;
+        }
+        return ConsumerActivity.findUnused(info).isPresent() ? Outcome.BACK_UNUSED : Outcome.BACK_IN_USE;
     }
 
     private static String keyOf(String stream, String consumer) {

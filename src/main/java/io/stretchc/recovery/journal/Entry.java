@@ -166,6 +166,20 @@ public sealed interface Entry {
             @JsonProperty("consumer") String consumer) implements Entry {}
 
     /**
+     * A client has deleted a durable consumer of a stream that the plan moves or scales.
+     *
+     * @param created its time of creation, by which a later run knows it if it has come back
+     */
+    @JsonTypeName("consumer_deleted")
+    record ConsumerDeleted(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("step") StepId step,
+            StreamId stream,
+            @JsonProperty("consumer") String consumer,
+            @JsonProperty("created") Instant created)
+            implements Entry {}
+
+    /**
      * A successor plan replaces the remaining steps. The entries about steps that follow are about its steps.
      *
      * @param reason why the rest was planned again

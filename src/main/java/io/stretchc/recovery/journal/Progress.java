@@ -1,6 +1,7 @@
 package io.stretchc.recovery.journal;
 
 import io.stretchc.cluster.served.Served;
+import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry.Stopped;
@@ -33,6 +34,9 @@ public final class Progress {
     private final List<Entry.ConsumerSaved> savedConsumers = new ArrayList<>();
     private final Map<StepId, Set<RepairKind>> repairsByStep = new HashMap<>();
     private final SortedMap<StreamId, Entry.StreamAbandoned> abandonedStreams = new TreeMap<>();
+
+    private final Set<ConsumerDeletion> deletionsOfThisRun = new LinkedHashSet<>();
+    private final Set<ConsumerDeletion> deletionsOfEarlierRuns = new LinkedHashSet<>();
 
     /** What each server served before a step that is not done. */
     private final Map<StepId, Map<ServerName, Served>> servedByStep = new HashMap<>();
@@ -77,6 +81,11 @@ public final class Progress {
             savedConsumers.removeIf(saved ->
                     saved.stream().equals(restored.stream()) && saved.consumer().equals(restored.consumer()));
         }
+        if (entry instanceof Entry.ConsumerDeleted deleted) {
+            StreamId stream = deleted.stream();
+            deletionsOfThisRun.add(new ConsumerDeletion(
+                    stream.account(), stream.name(), deleted.consumer(), deleted.created(), /* isFollowed= */ false));
+        }
         if (entry instanceof Entry.Attested attestation) {
             attested.put(attestation.site(), attestation);
         }
@@ -89,6 +98,8 @@ public final class Progress {
         trackServers(entry);
         if (entry instanceof Entry.Run) {
             runs++;
+            deletionsOfEarlierRuns.addAll(deletionsOfThisRun);
+            deletionsOfThisRun.clear();
             incompleteSuccessor.setLength(0);
             last.keySet().removeAll(Set.of(Stopped.class, Entry.Finished.class));
         }
@@ -165,6 +176,16 @@ public final class Progress {
     /** The consumers whose repair was begun and not finished. */
     public List<Entry.ConsumerSaved> unrestoredConsumers() {
         return List.copyOf(savedConsumers);
+    }
+
+    /** Returns whether this run has recorded the deletion. */
+    public boolean hasRecorded(ConsumerDeletion deletion) {
+        return deletionsOfThisRun.contains(deletion.interrupted());
+    }
+
+    /** The deletions of consumers that earlier runs have heard. */
+    public List<ConsumerDeletion> earlierConsumerDeletions() {
+        return List.copyOf(deletionsOfEarlierRuns);
     }
 
     /** The plan file of the latest successor; empty while the approved plan is in effect. */

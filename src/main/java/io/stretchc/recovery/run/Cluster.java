@@ -1,7 +1,6 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.ConsumerDeletion;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.ServedProbe;
 import io.stretchc.cluster.observe.Timeouts;
@@ -9,6 +8,7 @@ import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;

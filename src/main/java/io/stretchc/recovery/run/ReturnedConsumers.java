@@ -1,28 +1,114 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.ConsumerDeletion;
-import io.stretchc.cluster.observe.ConsumerDeletion.Outcome;
+import io.stretchc.cluster.observe.ConsumerDeletions;
+import io.stretchc.cluster.observe.ConsumerReturnProbe;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerDeletion;
+import io.stretchc.cluster.snapshot.ConsumerDeletion.Outcome;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.ConsumerReturnChecks;
+import io.stretchc.cluster.status.DeclaredStreamIndex;
+import io.stretchc.cluster.status.Invariant;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.plan.ReassignedStreams;
 import io.stretchc.recovery.run.Call.Reply;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides what is proven about the consumers that clients have deleted, and that exist again. A deletion is repeated only
- * if the consumer has the same time of creation, is unused, and no client can have asked for it since.
+ * if the consumer has the same time of creation, is unused, and no client can have asked for it since. With less
+ * proof, the verification fails and leaves the decision to the operator.
  */
 record ReturnedConsumers(ApplySession session) {
     /** The engine waits for these replies. */
     private static final Duration INFO_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Duration DELETION_EFFECT_TIME = Duration.ofMillis(500);
+
+    /** Writes the new deletions to the journal, so that a later run can recognise a consumer that has come back. */
+    void recordDeletions(Step step) throws RecorderFault {
+        List<ConsumerDeletion> unrecorded = session.setup.cluster().consumerDeletions().stream()
+                .filter(deletion -> !session.progress.hasRecorded(deletion))
+                .toList();
+        Set<StreamId> streams = unrecorded.isEmpty() ? Set.of() : ReassignedStreams.of(session.plan());
+        for (ConsumerDeletion deletion : unrecorded) {
+            if (streams.contains(streamOf(deletion))) {
+                session.write(new Entry.ConsumerDeleted(
+                        session.clock().now(), step.id(), streamOf(deletion), deletion.consumer(), deletion.created()));
+            }
+        }
+    }
+
+    /** Describes the consumers that have come back: those whose deletion was heard, and those whose Raft group shows it. */
+    List<String> findViolations(ClusterSnapshot snapshot) {
+        var violations = new LinkedHashMap<String, String>();
+        try {
+            addHeard(snapshot, violations);
+            addProbed(snapshot, violations);
+        } catch (QueryFault e) {
+            return List.of(
+                    "It is unknown whether deleted consumers have come back. " + Messages.toOneLine(e.getMessage()));
+        }
+        return violations.entrySet().stream()
+                .map(entry -> Invariant.IV411.describeViolation(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    /** A consumer that is in use after an interruption counts as created again by its client. */
+    private void addHeard(ClusterSnapshot snapshot, Map<String, String> violations) throws QueryFault {
+        List<ConsumerDeletion> candidates = Stream.concat(
+                        session.setup.cluster().consumerDeletions().stream(),
+                        session.progress.earlierConsumerDeletions().stream())
+                .filter(deletion -> deletion.isContradictedBy(snapshot))
+                .toList();
+        for (ConsumerDeletion deletion : candidates) {
+            Outcome outcome = readOutcome(deletion);
+            if (outcome == Outcome.BACK_UNUSED || (outcome == Outcome.BACK_IN_USE && deletion.isFollowed())) {
+                violations.put(
+                        subjectOf(streamOf(deletion), deletion.consumer()),
+                        "A client deleted it while this plan ran, and nats-server has brought it back. "
+                                + ConsumerReturnChecks.describeRemoval(deletion.stream(), deletion.consumer()));
+            }
+        }
+    }
+
+    private void addProbed(ClusterSnapshot snapshot, Map<String, String> violations) throws QueryFault {
+        Set<StreamId> reassigned = ReassignedStreams.of(session.plan());
+        if (reassigned.isEmpty()) {
+            return;
+        }
+        List<StreamState> streams = snapshot.streams().stream()
+                .filter(stream -> reassigned.contains(StreamId.of(stream)))
+                .toList();
+        ClusterSnapshot probed = new ConsumerReturnProbe(session.setup.cluster().system(), Timeouts.DEFAULT)
+                .probe(snapshot.with(snapshot.servers(), snapshot.meta(), streams));
+        var declared = new DeclaredStreamIndex(session.setup.topology());
+        for (StreamState stream : probed.streams()) {
+            ConsumerReturnChecks.findReturned(stream, declared)
+                    .forEach(consumer -> violations.putIfAbsent(
+                            subjectOf(StreamId.of(stream), consumer.name()),
+                            ConsumerReturnChecks.describe(stream, consumer)));
+        }
+    }
+
+    private static String subjectOf(StreamId stream, String consumer) {
+        return "consumer " + Messages.sanitize(stream.path() + "/" + consumer);
+    }
 
     List<RepeatConsumerDeletion> findRepeatable(Set<StreamId> streams, ClusterSnapshot snapshot) throws QueryFault {
         var repeatable = new ArrayList<RepeatConsumerDeletion>();
@@ -59,7 +145,9 @@ record ReturnedConsumers(ApplySession session) {
 
     private Outcome readOutcome(ConsumerDeletion deletion) throws QueryFault {
         Optional<ClusterQuery> account = session.setup.cluster().account(deletion.account());
-        return account.isPresent() ? deletion.readOutcome(account.get(), INFO_TIMEOUT) : Outcome.NOT_SEEN_AGAIN;
+        return account.isPresent()
+                ? ConsumerDeletions.readOutcome(deletion, account.get(), INFO_TIMEOUT)
+                : Outcome.NOT_SEEN_AGAIN;
     }
 
     private static RepeatConsumerDeletion toAction(ConsumerDeletion deletion) {

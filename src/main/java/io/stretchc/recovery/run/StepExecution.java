@@ -124,6 +124,7 @@ final class StepExecution {
     void advance(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous) throws ApplyFailure, RecorderFault {
         try {
             collectReplies();
+            new ReturnedConsumers(session).recordDeletions(step);
             if (isStreamDeleted()) {
                 finish(How.DELETED);
                 return;
@@ -442,6 +443,7 @@ final class StepExecution {
         }
         if (current.isEmpty()) {
             current.addAll(new SilentLoadFailures(session).findViolations(snapshot));
+            current.addAll(new ReturnedConsumers(session).findViolations(snapshot));
         }
         session.poller.recordActivity();
         session.dependentStreams

@@ -3,6 +3,7 @@ package io.stretchc.cluster.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.cluster.observe.ConsumerDeletion;
+import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;

@@ -1,13 +1,17 @@
 package io.stretchc.recovery.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.repair.defects.Defects;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReturnedConsumersTest {
     private static final String ANNOUNCEMENT = "delete a consumer again";
+    private static final String REMOVAL = "nats consumer rm -f -- foo session";
 
     @Test
     void aRejectedDeletionIsJournaledAndRepeated() throws Exception {
@@ -31,26 +35,29 @@ class ReturnedConsumersTest {
         returned.run.runToEnd();
 
         assertThat(returned.deletionRequests).isZero();
+        assertThat(violationsOf(returned)).isEmpty();
     }
 
     @Test
-    void aConsumerInUseIsKept() throws Exception {
+    void aConsumerInUseIsKeptAndFailsTheVerification() throws Exception {
         var returned = new ReturnedConsumerRun();
         returned.waitingPulls = 1;
 
         returned.run.runToEnd();
 
         assertThat(returned.deletionRequests).isZero();
+        assertThat(violationsOf(returned)).singleElement(STRING).contains(REMOVAL);
     }
 
     @Test
-    void aConsumerThatAClientCanHaveClaimedDuringAnInterruptionIsKept() throws Exception {
+    void aConsumerThatAClientCanHaveClaimedDuringAnInterruptionIsKeptAndFailsTheVerification() throws Exception {
         var returned = new ReturnedConsumerRun();
         returned.hearDeletion(/* isFollowed= */ false);
 
         returned.run.runToEnd();
 
         assertThat(returned.deletionRequests).isZero();
+        assertThat(violationsOf(returned)).singleElement(STRING).contains(REMOVAL);
     }
 
     @Test
@@ -58,6 +65,13 @@ class ReturnedConsumersTest {
         assertThat(announcementOf("recover", "2.10.27")).contains(ANNOUNCEMENT);
         assertThat(announcementOf("recover", "2.15.1")).doesNotContain(ANNOUNCEMENT);
         assertThat(announcementOf("upgrade", "2.10.27")).doesNotContain(ANNOUNCEMENT);
+    }
+
+    private static List<String> violationsOf(ReturnedConsumerRun returned) {
+        return Progress.of(returned.run.cluster().journal)
+                .finished()
+                .orElseThrow()
+                .broken();
     }
 
     private static String announcementOf(String scenario, String version) {

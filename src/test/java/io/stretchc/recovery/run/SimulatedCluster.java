@@ -2,7 +2,6 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
-import io.stretchc.cluster.observe.ConsumerDeletion;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.served.AssetId;
@@ -10,6 +9,7 @@ import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;

@@ -1,8 +1,5 @@
-package io.stretchc.cluster.observe;
+package io.stretchc.cluster.snapshot;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -29,22 +26,8 @@ public record ConsumerDeletion(String account, String stream, String consumer, I
                 .isPresent();
     }
 
-    /** Asks the leader of the consumer, because another replica may have yet to apply the deletion. */
-    public Outcome readOutcome(ClusterQuery connection, Duration timeout) throws QueryFault {
-        JsonNode info = connection
-                .ask("$JS.API.CONSUMER.INFO." + stream + "." + consumer, "", timeout)
-                .tree();
-        boolean isBack = info.path("cluster").hasNonNull("leader")
-                && StreamReading.parseTime(info.path("created"))
-                        .filter(created::equals)
-                        .isPresent();
-        if (!isBack) {
-            return Outcome.NOT_SEEN_AGAIN;
-        }
-        return ConsumerActivity.findUnused(info).isPresent() ? Outcome.BACK_UNUSED : Outcome.BACK_IN_USE;
-    }
-
-    ConsumerDeletion interrupted() {
+    /** Returns this deletion as it is known after requests may have been missed. */
+    public ConsumerDeletion interrupted() {
         return new ConsumerDeletion(account, stream, consumer, created, /* isFollowed= */ false);
     }
 }
