@@ -8,12 +8,9 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.Invariant;
 import io.stretchc.lab.load.CheckedStream;
 import io.stretchc.real.RunningRegionClients.Ack;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.steps.StreamId;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -301,35 +298,11 @@ final class SuperClusterSequence implements AutoCloseable {
         if (!plan().steps().isEmpty()) {
             operator.apply();
         }
-        assertHealthyExceptForExpiredKeys();
+        CommandRun verification = operator.run("verify", Operator.TOPOLOGY);
+        findings.assertThat(verification.code()).as("%s", verification).isZero();
+        findings.assertThat(plan().steps()).as("the plan after the return").isEmpty();
         checkApplications("the return", REGIONS);
         assertNothingIsLost();
-    }
-
-    /**
-     * Each killed server restores other keys that had expired, and never expires them again (2.12.15, 2.15.4). The replicas of that
-     * bucket may therefore differ, which shows whenever it is calm enough.
-     */
-    private void assertHealthyExceptForExpiredKeys() throws IOException {
-        var bucket = new StreamId(RegionClients.accountOf(EAST), CheckedStream.LOCKS.streamName());
-        CommandRun verification = operator.run("verify", Operator.TOPOLOGY, "--format", "json");
-        findings.assertThat(Reports.elements(verification.json().path("findings")))
-                .as("%s", verification)
-                .isNotEmpty()
-                .allMatch(finding -> finding.path("verdict").asText().equals("holds")
-                        || (finding.path("code").asText().equals(Invariant.IV209.name())
-                                && finding.path("subject").asText().equals("stream " + bucket.path())));
-
-        Plan plan = plan();
-        boolean repairsOnlyTheBucket = plan.scenario() instanceof Scenario.Refill
-                && plan.steps().stream()
-                        .flatMap(step -> Stream.ofNullable(step.action().stream()))
-                        .allMatch(bucket::equals);
-        if (repairsOnlyTheBucket) {
-            operator.apply();
-            plan = plan();
-        }
-        findings.assertThat(plan.steps()).as("the plan after the return").isEmpty();
     }
 
     /** Every message is in the stream that acknowledged it, be that parked, resumed, promoted or moved. */
