@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SuggestedCommandsRunTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
 
-    /** IV204 has a test of its own. The others need files, another topology, two clusters, hosts or a baseline. */
+    /** IV204 has a test of its own. The others need files, another topology, two clusters, hosts, Raft groups or a baseline. */
     private static final EnumSet<Invariant> EXCLUDED = EnumSet.of(
             Invariant.IV204,
             Invariant.IV108,
@@ -42,6 +42,7 @@ final class SuggestedCommandsRunTest {
             Invariant.IV302,
             Invariant.IV303,
             Invariant.IV404,
+            Invariant.IV411,
             Invariant.IV408);
 
     /** The options of plans that an operator may ask for, whether or not they suit the state. */
