@@ -100,7 +100,8 @@ public final class ReplicaReadings {
         if (confirmed.isEmpty() && !isFrozen) {
             return Optional.empty();
         }
-        List<Difference> differences = confirmed.stream()
+        Stream<Pair> lookAlikes = confirmed.isEmpty() ? Stream.empty() : pairs().filter(Pair::haveOtherMessages);
+        List<Difference> differences = Stream.concat(confirmed.stream(), lookAlikes)
                 .filter(pair -> !pair.reversed().keepsAcknowledged() || pair.isAlwaysSmaller())
                 .map(pair -> new Difference(
                         pair.own.server(),
@@ -257,6 +258,18 @@ public final class ReplicaReadings {
                     || own.isAlwaysAbove(other, Replica::countRemoved)
                     || endsEarlierAlthoughCurrent();
             return keepsUp(stream, other.server()) && hasOtherCaughtUp && isOwnNotFarBehind;
+        }
+
+        /**
+         * Returns whether the same counts come with different sizes. That only keeps the two from forming a majority: by
+         * itself, it could also be an error in a server's accounting.
+         */
+        boolean haveOtherMessages() {
+            return IntStream.range(0, readings.size()).allMatch(index -> {
+                Replica ours = own.readings().get(index);
+                Replica theirs = other.readings().get(index);
+                return ours.hasSameCounts(theirs) && ours.bytes() != theirs.bytes();
+            });
         }
 
         /** Acknowledged messages that a replica keeps explain its gaps, but cannot make it the smaller one. */

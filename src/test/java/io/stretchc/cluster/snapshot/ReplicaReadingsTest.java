@@ -171,6 +171,15 @@ final class ReplicaReadingsTest {
     }
 
     @Test
+    void replicasThatMissedDifferentDeletionsAreNoMajority() {
+        var larger = new Replica(SERVERS.get(2), 179, 1800, 1, 180);
+
+        ComparedReplicas comparison = compareIdle("limits", "", replica(0, 178, 1, 180), replica(1, 179, 1, 180), larger);
+
+        assertThat(lackingIn(comparison)).isEqualTo(SERVERS);
+    }
+
+    @Test
     void aReplicaThatKeepsAcknowledgedMessagesMakesNoOtherIncomplete() {
         ComparedReplicas comparison =
                 compareIdle("workqueue", "", replica(0, 180, 1, 180), replica(1, 177, 4, 180), replica(2, 177, 4, 180));
