@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
         name = "refill",
         hidden = true,
         description = {
-            "Plan to repair replicas that lack messages, or that have stopped after a write error.",
+            "Plan to repair replicas that differ, or that have stopped after a write error.",
             "A damaged replica is copied again from a complete one. If its stream can be neither moved nor scaled, or its"
                     + " leader is behind, the server restarts with an empty store.",
             PlanScenarios.SELECTED_AUTOMATICALLY

@@ -174,7 +174,8 @@ final class ReplicaReadingsTest {
     void replicasThatMissedDifferentDeletionsAreNoMajority() {
         var larger = new Replica(SERVERS.get(2), 179, 1800, 1, 180);
 
-        ComparedReplicas comparison = compareIdle("limits", "", replica(0, 178, 1, 180), replica(1, 179, 1, 180), larger);
+        ComparedReplicas comparison =
+                compareIdle("limits", "", replica(0, 178, 1, 180), replica(1, 179, 1, 180), larger);
 
         assertThat(lackingIn(comparison)).isEqualTo(SERVERS);
     }

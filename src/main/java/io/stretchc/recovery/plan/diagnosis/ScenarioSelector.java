@@ -75,7 +75,7 @@ import java.util.stream.Stream;
  * STREAM_LACKS_PEERS   a stream has fewer peers than replicas      try fallback
  * SERVER_JUST_STARTED  a non-peer started in the last minute       refuse
  * RECOVERY_UNFINISHED  servers were removed; streams lack quorum   try recover
- * REPLICA_DAMAGED      a replica lacks messages, or has stopped    try refill
+ * REPLICA_DAMAGED      replicas differ, or one has stopped         try refill
  * LOST_HOSTS_          servers were removed, and their hosts are   the rest of the failover, else converge or
  *   UNREACHABLE        known to be unreachable                     upgrade without these servers
  * SERVERS_REMOVED      servers were removed                        restore or readmit
@@ -649,7 +649,7 @@ public final class ScenarioSelector {
         }
         String reason = stopped.isEmpty()
                 ? Messages.format(
-                        "Data is at risk: %s [has|have] a replica that lacks messages. The plan rebuilds it from a complete one.",
+                        "Data is at risk: %s [has|have] replicas that differ. The plan rebuilds the damaged ones from a complete one.",
                         diagnosis.damagedStreams())
                 : Messages.format(
                         "Replicas have stopped after a write error. When its cause is removed, restart %s.", stopped);
