@@ -83,6 +83,7 @@ public final class HealthChecks {
             ReplicaChecks::checkReplicasMatch,
             FlowChecks::checkOrigins,
             FlowChecks::checkWorkQueue,
+            ExpiryChecks::checkOverdueMessages,
             InterestCleanup::noteFinishedStream,
             ConsumerChecks::checkConsumers,
             ConsumerProgressChecks::checkProgress,

@@ -92,6 +92,8 @@ public enum ProblemKind {
     CONSUMER_OVERTAKEN(Scope.STREAM, Severity.WARNING, "messages removed undelivered"),
     @JsonProperty("consumer_stalled")
     CONSUMER_STALLED(Scope.STREAM, Severity.WARNING, "consumer makes no progress"),
+    @JsonProperty("messages_overdue")
+    MESSAGES_OVERDUE(Scope.STREAM, Severity.WARNING, "expired messages are readable"),
     @JsonProperty("consumer_returned")
     CONSUMER_RETURNED(Scope.STREAM, Severity.WARNING, "consumer came back"),
     @JsonProperty("consumer_limit")
