@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code status} and {@code verify} name defects that have a repair, and the printed commands repair them. */
 @Tag("slow")
 final class ReportedDefectsIT {
-    private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 3, 21_790);
+    private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 3, 21_830);
     private static final int ACKNOWLEDGED = 100;
 
     @Test

@@ -50,8 +50,8 @@ public abstract class ProbingDetector implements Detector {
         Map<Boolean, List<Action>> byPossibility = remedy.actions().stream()
                 .collect(Collectors.partitioningBy(action -> attempts < MAX_ATTEMPTS && hasCredentials(action)));
         Repair.ofAny(remedy.cause(), byPossibility.getOrDefault(false, List.of()))
-                .ifPresent(left -> site.warn(
-                        "could not repair " + left.subject() + ", where " + left.cause() + ". " + describeWayOut()));
+                .ifPresent(left -> site.warn("could not repair " + left.subject(site.step()) + ", where " + left.cause()
+                        + ". " + describeWayOut()));
         return Repair.ofAny(remedy.cause(), byPossibility.getOrDefault(true, List.of()))
                 .map(possible -> possible.withEffectTime(EFFECT_TIME));
     }

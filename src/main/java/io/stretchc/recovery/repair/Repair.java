@@ -6,6 +6,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +48,11 @@ public record Repair(
         return new Repair(cause, actions, effectTime, other);
     }
 
-    /** Names what the actions change: their streams, or else their servers, or else the meta group. */
-    public String subject() {
+    /**
+     * Names what is repaired: the streams of the actions, or else their server. An action on the meta group can also serve
+     * the stream of the step at which the defect was found.
+     */
+    public String subject(Step site) {
         List<String> streams = actions.stream()
                 .flatMap(action -> Stream.ofNullable(action.stream()))
                 .map(StreamId::path)
@@ -61,6 +65,8 @@ public record Repair(
                 .flatMap(action -> Stream.ofNullable(action.restartedServer()))
                 .findFirst()
                 .map(server -> "server " + Messages.quote(server))
+                .or(() -> Optional.ofNullable(Objects.requireNonNullElse(step, site).action().stream())
+                        .map(stream -> "stream " + Messages.quote(stream.path())))
                 .orElse("the meta group");
     }
 }

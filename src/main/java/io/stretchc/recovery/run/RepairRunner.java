@@ -160,7 +160,7 @@ final class RepairRunner {
 
     private List<Repair> findDue(Watch watch, ClusterSnapshot snapshot) {
         List<Repair> detected = watch.detector.detect(snapshot);
-        Set<String> subjects = detected.stream().map(Repair::subject).collect(Collectors.toSet());
+        Set<String> subjects = detected.stream().map(this::subjectOf).collect(Collectors.toSet());
         watch.sinceDetected.keySet().retainAll(subjects);
         watch.sinceWithheld.keySet().retainAll(subjects);
         for (String subject : subjects) {
@@ -174,7 +174,7 @@ final class RepairRunner {
     }
 
     private boolean hasLasted(Map<String, Stopwatch> timers, Repair remedy, Duration duration) {
-        return timers.computeIfAbsent(remedy.subject(), unused -> new ElapsedTimer(session.clock()))
+        return timers.computeIfAbsent(subjectOf(remedy), unused -> new ElapsedTimer(session.clock()))
                 .exceeds(duration);
     }
 
@@ -192,7 +192,7 @@ final class RepairRunner {
 
                     It is needed because %s. It was withheld because %s.
 
-                    Find the cause with `stretchc status`, then run this command again to finish the repair.""", completion.subject(), completion.cause(), objection.get());
+                    Find the cause with `stretchc status`, then run this command again to finish the repair.""", subjectOf(completion), completion.cause(), objection.get());
         }
     }
 
@@ -202,14 +202,14 @@ final class RepairRunner {
         if (objection.isEmpty()) {
             noteOnce(
                     remedy,
-                    "Repairing " + remedy.subject() + ", because " + remedy.cause() + ". Remedy: "
+                    "Repairing " + subjectOf(remedy) + ", because " + remedy.cause() + ". Remedy: "
                             + watch.defect.treatment() + ".");
             return start(watch, remedy, snapshot);
         }
         if (hasLasted(watch.sinceWithheld, remedy, WITHHOLDING_TIME)) {
             noteOnce(
                     remedy,
-                    "Warning: " + remedy.subject() + " needs a repair, because " + remedy.cause()
+                    "Warning: " + subjectOf(remedy) + " needs a repair, because " + remedy.cause()
                             + ". It is withheld, because " + objection.get() + ".");
         }
         return false;
@@ -225,13 +225,17 @@ final class RepairRunner {
 
                     The repair is needed because %s. It would %s.
 
-                    Run this command again without `--exact` to make the repair and resume.""", remedy.subject(), remedy.cause(), watch.defect.treatment());
+                    Run this command again without `--exact` to make the repair and resume.""", subjectOf(remedy), remedy.cause(), watch.defect.treatment());
         }
         Optional<String> objection =
                 session.callGuard.findObjection(remedy, stepOf(remedy), watched.watchdog(), snapshot);
         objection.ifPresent(
                 reason -> LOG.debug("Step {}: {} withheld: {}", watched.step().id(), watch.defect, reason));
         return objection;
+    }
+
+    private String subjectOf(Repair remedy) {
+        return remedy.subject(watched.step());
     }
 
     private Step stepOf(Repair remedy) {
@@ -246,7 +250,7 @@ final class RepairRunner {
 
     /** Returns false if an action cannot be called in this snapshot. */
     private boolean start(Watch watch, Repair remedy, ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
-        watch.sinceWithheld.remove(remedy.subject());
+        watch.sinceWithheld.remove(subjectOf(remedy));
         Optional<Call> call = RemedyCall.of(remedy, session.actionCalls(snapshot));
         if (call.isEmpty()) {
             return false;
