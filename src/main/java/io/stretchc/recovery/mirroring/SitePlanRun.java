@@ -19,22 +19,23 @@ import java.util.Optional;
  */
 record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage stage) {
     void apply(StageRun run) throws ApplyFailure, QueryFault, RecorderFault {
-        List<StreamId> intact = List.of();
-        if (restartsServers()) {
-            copyDeletions(run.observe());
-            intact = findIntact(run.observe());
+        if (!restartsServers()) {
+            applyPlan();
+            return;
         }
+        MirroredState before = run.observe();
+        copyDeletions(before);
+        List<StreamId> intact = findIntact(before);
+        applyPlan();
+        MirroredState after = run.observe();
+        history()
+                .queryEach(intact.stream().filter(id -> isReplicated(after, id)).toList(), id -> record(after, id));
+        copyDeletions(after);
+    }
+
+    private void applyPlan() throws ApplyFailure, QueryFault, RecorderFault {
         observations.discard();
         setup.sites().applySitePlan(stage);
-        if (!intact.isEmpty()) {
-            MirroredState after = run.observe();
-            history()
-                    .queryEach(
-                            intact.stream()
-                                    .filter(id -> isReplicated(after, id))
-                                    .toList(),
-                            id -> record(after, id));
-        }
     }
 
     private boolean restartsServers() {
@@ -43,16 +44,12 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
                 && plan.steps().stream().anyMatch(step -> step.action().is(Trait.RESTARTS_SERVER));
     }
 
-    /** This is work of the checkpoint that ends the plan, which also reports the obstacles. */
+    /** This is the work of the checkpoints that give way to the run. The next one reports any obstacle that is left. */
     private void copyDeletions(MirroredState state) throws ApplyFailure, QueryFault {
-        SiteName standby = setup.topology().otherSite(stage.site());
-        Optional<SiteRoles> roles = state.roles().filter(live -> live.primary().equals(stage.site()));
-        boolean hasCheckpoint = setup.plan().stages().stream()
-                .anyMatch(other -> other.kind() == Stage.Kind.COPY_CONSUMERS
-                        && other.site().equals(standby));
-        if (roles.isPresent() && hasCheckpoint) {
-            new Deletions(setup.sites(), new StageContext(setup.topology(), SiteView.of(standby, roles.get()), state))
-                    .copy();
+        Optional<SiteRoles> roles = state.roles();
+        if (roles.isPresent()) {
+            var standby = SiteView.of(setup.topology().otherSite(roles.get().primary()), roles.get());
+            new Deletions(setup.sites(), new StageContext(setup.topology(), standby, state)).copy();
         }
     }
 

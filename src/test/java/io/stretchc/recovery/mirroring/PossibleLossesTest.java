@@ -207,8 +207,6 @@ class PossibleLossesTest {
         };
         operator.apply(operator.plan().withStages(List.of(stage)));
 
-        operator.saveCheckpoint();
-
         assertThat(sequencesIn(WEST)).containsExactly(1L, 2L, 4L, 5L);
     }
 
