@@ -74,6 +74,20 @@ final class HaltedStreamIT {
     }
 
     @Test
+    @Tag("slow")
+    void aStreamThatHaltsAfterPlanningIsNamedAndDoesNotFailThePlan() throws Exception {
+        try (var cluster = new FaultyCluster(SHAPE, home)) {
+            fill(cluster, "storage: file");
+            cluster.declare("{ name: OTHER, account: APP, subjects: [other], replicas: 3 }");
+            assertSucceeds(cluster.plan());
+            halt(cluster, "n1", "n2", "n3");
+
+            assertThat(applyLastPlan(cluster)).contains("EVENTS`", EXPECTED_ID);
+            assertThat(cluster.publish("other", 1)).isTrue();
+        }
+    }
+
+    @Test
     @Tag("long")
     @Tag("failover")
     void consumersReadAHaltedMemoryStreamBeforeItIsCreatedAgain() throws Exception {

@@ -107,6 +107,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                 .map(StreamId::of)
                 .forEach(unrepaired::add);
         unrepaired.addAll(StalledMirrors.in(plan, snapshot).streams());
+        unrepaired.addAll(NewlyHaltedStreams.in(plan, snapshot).streams());
         return expectationIn(snapshot, current)
                 .describeViolations(
                         new CheckContext(

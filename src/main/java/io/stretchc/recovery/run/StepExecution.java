@@ -432,8 +432,11 @@ final class StepExecution {
     }
 
     /** Runs in the state VERIFYING. Violations that do not clear in time are the run's result, not a failure. */
-    private void verifyInvariants(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous)
+    private void verifyInvariants(ClusterSnapshot polled, @Nullable ClusterSnapshot previous)
             throws ApplyFailure, RecorderFault {
+        ClusterSnapshot snapshot = !violations.isEmpty() && sinceViolationsChanged.exceeds(NewlyHaltedStreams.DELAY)
+                ? NewlyHaltedStreams.reveal(session, polled)
+                : polled;
         var current = new ArrayList<>(session.copies
                 .narrow(session.setup.endCheck())
                 .broken(snapshot, previous, step.action().site()));
@@ -492,6 +495,7 @@ final class StepExecution {
         violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
         warnings.addAll(repairs.describeRemaining());
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
+        NewlyHaltedStreams.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.copies.describeWarnings(snapshot));
         session.poller.recordActivity();
         warnings.addAll(recreated.describeEmpty(snapshot));
