@@ -40,9 +40,4 @@ public interface Detector {
 
     /** Is invoked when the servers have accepted all actions of the latest remedy. */
     default void afterSuccess() {}
-
-    /** Returns a warning for the end of the final verification, if the defect could not be repaired. */
-    default Optional<String> describeRemaining() {
-        return Optional.empty();
-    }
 }

@@ -130,13 +130,6 @@ final class RepairRunner {
         watches.forEach(watch -> watch.sinceDetected.clear());
     }
 
-    /** Returns the warnings about defects that remain at the end of the verification. */
-    List<String> describeRemaining() {
-        return watches.stream()
-                .flatMap(watch -> watch.detector.describeRemaining().stream())
-                .toList();
-    }
-
     /** Shows a snapshot to the detectors, and starts at most one call. */
     void startDueRepair(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         if (isInFlightOrAwaitingEffect()) {

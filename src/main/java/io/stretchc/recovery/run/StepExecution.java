@@ -493,7 +493,6 @@ final class StepExecution {
             warnings.add("Warning: " + cause + " `stretchc status` shows what to do.");
         }
         violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
-        warnings.addAll(repairs.describeRemaining());
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         NewlyHaltedStreams.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.copies.describeWarnings(snapshot));

@@ -194,11 +194,14 @@ final class StatusReaderTest {
 
     @Test
     void headlinePromisesNoElectionIfVotersHaveEmptyLogs() {
-        ClusterStatus status = ClusterFixture.healthy()
-                .killed("emea_1")
-                .leaderless()
-                .empty("us_1", "us_2")
-                .status();
+        ClusterFixture world = ClusterFixture.healthy();
+        ClusterFixture.TOPOLOGY
+                .backbone()
+                .servers()
+                .forEach(server -> world.server(server.name().text()).version = "2.12.15");
+
+        ClusterStatus status =
+                world.killed("emea_1").leaderless().empty("us_1", "us_2").status();
 
         assertThat(status.meta().leader()).isNull();
         assertThat(status.headline()).contains("us_1, us_2").doesNotContain("20");

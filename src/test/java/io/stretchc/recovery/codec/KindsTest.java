@@ -19,6 +19,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.NatsCommand;
+import io.stretchc.recovery.steps.RepairAction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,9 @@ class KindsTest {
     void everyKindHasAVisitorMethod(Class<?> type) throws ClassNotFoundException {
         Class<?> visitor = Class.forName(type.getName() + "$Visitor");
 
+        // No plan has a repair action, so it is no stored kind.
         assertThat(visitor.getMethods())
+                .filteredOn(m -> m.getParameterTypes()[0] != RepairAction.class)
                 .extracting(m -> m.getParameterTypes()[0])
                 .containsExactlyInAnyOrderElementsOf(Samples.kindsOf(type).values());
     }
