@@ -188,7 +188,8 @@ class ArchitectureTest {
         slices().matching(ROOT + ".(**)")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(belongToAnyOf(Planner.class), resideInAPackage(in("recovery.plan")))
+                .ignoreDependency(
+                        belongToAnyOf(Planner.class), resideInAnyPackage(in("recovery.plan"), in("recovery.repair")))
                 .ignoreDependency(
                         belongToAnyOf(TextPlan.class, MarkdownPlan.class, HtmlPlan.class, ShellPlan.class),
                         resideInAPackage(in("render.plan")))
@@ -211,7 +212,8 @@ class ArchitectureTest {
     void scenarioPlannersAreReachedOnlyThroughThePlanningPackages() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(in("recovery.plan"), in("recovery.mirroring"), in("change"))
+                .resideOutsideOfPackages(
+                        in("recovery.plan"), in("recovery.repair"), in("recovery.mirroring"), in("change"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

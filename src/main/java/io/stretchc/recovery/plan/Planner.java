@@ -32,6 +32,7 @@ import io.stretchc.recovery.plan.maintenance.RepairPlanner;
 import io.stretchc.recovery.plan.maintenance.ReplacePlanner;
 import io.stretchc.recovery.plan.maintenance.StalePeers;
 import io.stretchc.recovery.plan.maintenance.UpgradePlanner;
+import io.stretchc.recovery.repair.defects.Defects;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -178,8 +179,14 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
                 Purpose.NO_STREAM_MOVES,
                 context,
                 () -> leadersBehind.isEmpty()
-                        ? new RepairPlanner(contextWithRunningNames(), scenario)
+                        ? createRepairPlanner(contextWithRunningNames())
                         : new RefillPlanner(context, scenario, leadersBehind));
+    }
+
+    private static RepairPlanner createRepairPlanner(PlanningContext context) {
+        return Defects.findPlannedRepair(context)
+                .map(repair -> repair.planner().get())
+                .orElseGet(() -> new RepairPlanner(context));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,8 @@ import java.util.Optional;
 
 /**
  * A state that nats-server does not leave by itself, with its detection, its remedy and its text. A defect has no state
- * and makes no call: the executor runs the actions of its {@link Repair}, under this contract.
+ * and makes no call. A repair that needs a review is a {@link PlannedRepair}. For any other, the executor runs the actions of
+ * its {@link Repair}, under this contract.
  *
  * <ol>
  *   <li><b>Announced.</b> A defect is watched for only at the steps that it {@linkplain #appliesTo applies to}, and the
@@ -52,11 +54,25 @@ public abstract class Defect {
         this.delay = delay;
     }
 
-    /** Returns whether the defect can hold up, or undo, a step of a plan. The final verification is a step too. */
-    public abstract boolean appliesTo(Plan plan, Step step);
+    /** Creates a defect that only a plan of its own repairs. */
+    protected Defect(String name) {
+        this(name, "", Duration.ZERO);
+    }
 
-    /** Creates the detector for one run at one site. */
-    public abstract Detector watch(RepairSite site);
+    /** Returns whether the defect can hold up, or undo, a step of a plan. The final verification is a step too. */
+    public boolean appliesTo(Plan plan, Step step) {
+        return false;
+    }
+
+    /** Creates the detector for one run, at a step that the defect applies to. */
+    public Detector watch(RepairSite site) {
+        return snapshot -> List.of();
+    }
+
+    /** Returns the repair if the planner's snapshot shows the defect, and that repair needs a plan. */
+    public Optional<PlannedRepair> findPlannedRepair(PlanningContext context) {
+        return Optional.empty();
+    }
 
     public Occasion occasion() {
         return Occasion.DURING_STEP;

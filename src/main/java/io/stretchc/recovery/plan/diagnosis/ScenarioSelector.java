@@ -20,15 +20,15 @@ import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.context.EnlargedGroups;
-import io.stretchc.recovery.plan.context.InactiveStreams;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StoppedReplicas;
 import io.stretchc.recovery.plan.context.StrandedServer;
-import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.hosts.HostWording;
+import io.stretchc.recovery.repair.PlannedRepair;
+import io.stretchc.recovery.repair.PlannedRepair.Urgency;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
@@ -170,7 +170,7 @@ public final class ScenarioSelector {
                         DecisionRule.RECOVERY_UNFINISHED,
                         this::isRecoveryUnfinished,
                         () -> tryFinishingRecovery(diagnosis.removedServers())),
-                new Row(DecisionRule.REPLICA_DAMAGED, this::hasDamagedReplicas, this::tryRepair),
+                new Row(DecisionRule.REPLICA_DAMAGED, () -> needsRepair(Urgency.BEFORE_CHANGES), this::tryRepair),
                 new Row(
                         DecisionRule.LOST_HOSTS_UNREACHABLE,
                         this::mustStayFailedOver,
@@ -197,7 +197,7 @@ public final class ScenarioSelector {
                         this::mayRebalance,
                         () -> tryPlan(TOPOLOGY_DIFFERS, new Scenario.Home())),
                 new Row(DecisionRule.VERSIONS_DIFFER, this::isUpgradeNext, () -> onlyIfPlanned(upgrade())),
-                new Row(DecisionRule.FORMER_PEERS, this::hasEnlargedGroups, this::tryDroppingFormerPeers),
+                new Row(DecisionRule.FORMER_PEERS, () -> needsRepair(Urgency.WHEN_IDLE), this::tryRepair),
                 new Row(DecisionRule.NO_PLAN, () -> true, () -> Optional.of(resultWithoutPlan())));
     }
 
@@ -242,7 +242,8 @@ public final class ScenarioSelector {
             return failover;
         }
         PlanResult change = planChangeOrUpgrade(findLostServers(scope));
-        boolean isRepairNext = change instanceof PlanResult.Planned ? hasDamagedReplicas() : needsRepair();
+        boolean isRepairNext =
+                change instanceof PlanResult.Planned ? needsRepair(Urgency.BEFORE_CHANGES) : needsRepair();
         if (isRepairNext && plan(new Scenario.Refill()) instanceof PlanResult.Planned repair) {
             return repair;
         }
@@ -408,17 +409,15 @@ public final class ScenarioSelector {
     }
 
     private boolean needsRepair() {
-        return hasDamagedReplicas() || hasEnlargedGroups();
+        return plannedRepair().isPresent();
     }
 
-    private boolean hasEnlargedGroups() {
-        return !EnlargedGroups.findRepairable(context).isEmpty();
+    private boolean needsRepair(Urgency urgency) {
+        return plannedRepair().filter(repair -> repair.urgency() == urgency).isPresent();
     }
 
-    private boolean hasDamagedReplicas() {
-        return !diagnosis.damagedStreams().isEmpty()
-                || !diagnosis.serversWithStoppedReplicas().isEmpty()
-                || !InactiveStreams.findServersToRestart(context).isEmpty();
+    private Optional<PlannedRepair> plannedRepair() {
+        return Defects.findPlannedRepair(context);
     }
 
     private boolean isRecoveryUnfinished() {
@@ -631,29 +630,8 @@ public final class ScenarioSelector {
         return tryPlan(reason, new Scenario.Recover(scopeOf(removed)));
     }
 
-    private Optional<Recommendation> tryDroppingFormerPeers() {
-        String reason = Messages.format(
-                "Fault tolerance is reduced: Raft groups of %s still count a former peer.",
-                EnlargedGroups.findRepairable(context).stream()
-                        .map(StreamAssessment::id)
-                        .toList());
-        return tryPlan(reason, new Scenario.Refill());
-    }
-
     private Optional<Recommendation> tryRepair() {
-        List<ServerName> stopped = diagnosis.serversWithStoppedReplicas();
-        List<ServerName> inactive = InactiveStreams.findServersToRestart(context);
-        if (stopped.isEmpty() && !inactive.isEmpty()) {
-            return tryPlan(
-                    Messages.format("Streams reject writes until a restart of %s.", inactive), new Scenario.Refill());
-        }
-        String reason = stopped.isEmpty()
-                ? Messages.format(
-                        "Data is at risk: %s [has|have] replicas that differ. The plan rebuilds the damaged ones from a complete one.",
-                        diagnosis.damagedStreams())
-                : Messages.format(
-                        "Replicas have stopped after a write error. When its cause is removed, restart %s.", stopped);
-        return tryPlan(reason, new Scenario.Refill());
+        return plannedRepair().flatMap(repair -> tryPlan(repair.cause(), new Scenario.Refill()));
     }
 
     /** Damage that no plan repairs is not "no changes", and must not be answered with the advice to repair it. */

@@ -43,7 +43,7 @@ import java.util.function.Predicate;
 /**
  * Plans the repair of streams whose leader lacks messages that a follower has. A leader never takes messages from a
  * follower, so the lagging peers are stopped together and started empty. The server with the messages then wins the
- * election and replicates them (2.12.15, within 3 s). This is also the last resort of {@link RepairPlanner}.
+ * election and replicates them (2.12.15, within 3 s). This is also the last resort of {@link RebuildPlanner}.
  *
  * <ol>
  *   <li>Check that the other servers are reachable, and copy the stores that have all messages.

@@ -4,17 +4,21 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Examination;
+import io.stretchc.recovery.repair.PlannedRepair;
 import io.stretchc.recovery.repair.Symptom;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.Optional;
 
-/** The registry of defects. Plans announce repairs from it, and the executor knows no others. */
+/** The registry of defects. The planner finds and announces repairs in it, and the executor knows no others. */
 public final class Defects {
-    /** At one step, an earlier defect is repaired first. */
+    /** At one step, and among repair plans, an earlier defect is repaired first. */
     public static final List<Defect> ALL = List.of(
+            new UnwritableReplica(),
+            new DamagedReplica(),
             new UnjoinedServer(),
             new MissedDeletions(),
             new StalledLeader(),
@@ -58,6 +62,13 @@ public final class Defects {
         return treatments.isEmpty() || ApprovalLimits.areExact(plan)
                 ? Optional.empty()
                 : Optional.of("If the cluster is stuck, `apply` may also: " + String.join("; ", treatments) + ".");
+    }
+
+    /** Returns the most urgent of the repairs that need a plan. */
+    public static Optional<PlannedRepair> findPlannedRepair(PlanningContext context) {
+        return ALL.stream()
+                .flatMap(defect -> defect.findPlannedRepair(context).stream())
+                .findFirst();
     }
 
     /** Returns the symptoms that an examination shows. */

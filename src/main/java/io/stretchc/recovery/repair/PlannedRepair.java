@@ -1,0 +1,20 @@
+package io.stretchc.recovery.repair;
+
+import io.stretchc.recovery.plan.maintenance.RepairPlanner;
+import java.util.function.Supplier;
+
+/**
+ * An occurrence of a {@link Defect} whose repair is a plan of its own, which the operator reviews.
+ *
+ * @param cause the impact and what the detector has checked, in sentences
+ * @param planner creates the planner that adds its steps
+ */
+public record PlannedRepair(Urgency urgency, String cause, Supplier<RepairPlanner> planner) {
+    /** When plain {@code plan} chooses the repair. */
+    public enum Urgency {
+        /** Before a failback and any change of the topology. */
+        BEFORE_CHANGES,
+        /** Only if there is no other work, because every other plan makes this repair too. */
+        WHEN_IDLE
+    }
+}
