@@ -30,11 +30,12 @@ import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.recovery.run.ApprovalCheck;
 import io.stretchc.recovery.run.Clock;
+import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.recovery.run.Recorder;
-import io.stretchc.recovery.run.Risks;
+import io.stretchc.recovery.run.approval.ApprovalCheck;
+import io.stretchc.recovery.run.approval.Risks;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.Condition;
@@ -180,8 +181,9 @@ class ArchitectureTest {
     }
 
     /**
-     * The public API puts {@link Planner} into one package with the plan model, and the renderers of plans with {@code
-     * Screen}. The edges from these entry points into the packages below them are exempt.
+     * The public API puts {@link Planner} into one package with the plan model, {@link Engine} with the interfaces that
+     * it calls, and the renderers of plans with {@code Screen}. The edges from these entry points into the packages below
+     * them are exempt.
      */
     @Test
     void packagesAreFreeOfCycles() {

@@ -5,7 +5,7 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.host.StoreVolume;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.StoreUse;
+import io.stretchc.cluster.status.membership.StoreUse;
 import io.stretchc.driver.KeptStoreFiles.Directory;
 import io.stretchc.driver.KeptStoreFiles.Measurement;
 import io.stretchc.platform.system.Threads;

@@ -1,7 +1,7 @@
 package io.stretchc.nats;
 
 import io.nats.client.impl.Headers;
-import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.cluster.observe.messages.RawHeaders;
 
 /** Headers that are sent as they are. The library's own would reorder them, and reject all but ASCII. */
 final class HeaderBlock extends Headers {

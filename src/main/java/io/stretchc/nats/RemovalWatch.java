@@ -4,7 +4,7 @@ import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
 import io.nats.client.Message;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RemovalRequests;
+import io.stretchc.cluster.observe.deletions.RemovalRequests;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.served.Removals.Coverage;
 import io.stretchc.language.topology.ServerName;

@@ -1,8 +1,8 @@
 package io.stretchc.nats;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawMessage;
-import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.cluster.observe.messages.RawMessage;
+import io.stretchc.cluster.observe.messages.RawStream;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -1,8 +1,8 @@
 package io.stretchc.nats;
 
 import io.nats.client.JetStreamApiException;
-import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import java.io.IOException;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.api.StreamConfiguration;
-import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.cluster.observe.messages.MessageReader;
+import io.stretchc.cluster.observe.messages.RawHeaders;
 import io.stretchc.real.Binaries;
 import io.stretchc.real.RealServer;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.cluster.status.Health;
+import io.stretchc.cluster.status.report.Health;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.FlowProbe;
-import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
-import io.stretchc.cluster.observe.UnsettledGroups;
+import io.stretchc.cluster.observe.flow.FlowProbe;
+import io.stretchc.cluster.observe.probe.Observer;
+import io.stretchc.cluster.observe.probe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.api.ObjectStoreConfiguration;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.cluster.observe.messages.RawHeaders;
 import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.JnatsRawStream;
 import java.nio.file.Files;

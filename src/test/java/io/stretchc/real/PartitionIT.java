@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ProblemKind;
+import io.stretchc.cluster.status.report.ClusterState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Message;
-import io.stretchc.cluster.status.InterestCleanup;
+import io.stretchc.cluster.status.checks.InterestCleanup;
 import io.stretchc.drill.codec.CommandOutput;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

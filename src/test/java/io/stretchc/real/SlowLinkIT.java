@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.api.StreamConfiguration;
-import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ProblemKind;
+import io.stretchc.cluster.status.report.ClusterState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;

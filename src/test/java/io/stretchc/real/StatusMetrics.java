@@ -1,7 +1,7 @@
 package io.stretchc.real;
 
-import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ProblemKind;
+import io.stretchc.cluster.status.report.ClusterState;
 import io.stretchc.platform.json.JsonResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -6,8 +6,8 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.run.Risks;
 import io.stretchc.recovery.run.StepLabels;
+import io.stretchc.recovery.run.approval.Risks;
 import io.stretchc.render.plan.PlanSummary;
 import java.util.List;
 

@@ -11,7 +11,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.run.PlannedEnd;
-import io.stretchc.recovery.run.Replanner;
+import io.stretchc.recovery.run.resume.Replanner;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

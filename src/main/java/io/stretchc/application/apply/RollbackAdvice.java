@@ -2,7 +2,7 @@ package io.stretchc.application.apply;
 
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.recovery.run.ChangedServers;
+import io.stretchc.recovery.run.resume.ChangedServers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;

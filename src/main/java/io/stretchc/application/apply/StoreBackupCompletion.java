@@ -4,13 +4,13 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveStores;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.StoreAdvice;
+import io.stretchc.cluster.status.report.StoreAdvice;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.StoreInspection;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.run.CopyReporter;
 import io.stretchc.recovery.run.Driver.Outcome;
+import io.stretchc.recovery.run.calls.CopyReporter;
 import java.nio.file.Path;
 import java.util.List;
 

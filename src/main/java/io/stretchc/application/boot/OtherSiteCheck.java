@@ -6,14 +6,14 @@ import io.stretchc.application.session.LiveSource;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
-import io.stretchc.cluster.status.BootCheck.Decision;
-import io.stretchc.cluster.status.BootCheck.Outcome;
+import io.stretchc.cluster.status.partition.BootCheck.Decision;
+import io.stretchc.cluster.status.partition.BootCheck.Outcome;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.SiteState;
+import io.stretchc.recovery.mirroring.state.SiteState;
 import java.util.Optional;
 
 /** Asks the other one of two mirrored clusters whether it has failed over from the site of a server. */

@@ -15,7 +15,7 @@ import io.stretchc.lab.nats.ReplicaReader;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.SavedTail;
+import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;

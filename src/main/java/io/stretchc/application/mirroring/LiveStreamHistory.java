@@ -1,9 +1,9 @@
 package io.stretchc.application.mirroring;
 
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.MessageReader;
-import io.stretchc.cluster.observe.ObjectLeftovers;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.messages.MessageReader;
+import io.stretchc.cluster.observe.messages.ObjectLeftovers;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
@@ -16,8 +16,8 @@ import io.stretchc.nats.SequenceListing;
 import io.stretchc.nats.SubjectListing;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.Checkpoint;
-import io.stretchc.recovery.mirroring.StreamHistory;
+import io.stretchc.recovery.mirroring.state.Checkpoint;
+import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;

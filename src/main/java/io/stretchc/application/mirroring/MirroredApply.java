@@ -20,12 +20,12 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
-import io.stretchc.recovery.mirroring.Coordinator;
 import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.Stage;
-import io.stretchc.recovery.mirroring.StageJournal;
-import io.stretchc.recovery.mirroring.Verification;
+import io.stretchc.recovery.mirroring.stages.Coordinator;
+import io.stretchc.recovery.mirroring.stages.StageJournal;
+import io.stretchc.recovery.mirroring.stages.Verification;
+import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -151,8 +151,7 @@ final class MirroredApply implements ApplyTarget {
     @CanIgnoreReturnValue
     private MirroredState checkState() throws ApplyFailure, QueryFault {
         coordinator.checkRoles();
-        return coordinator.checkApproval(
-                new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED, Set.of()));
+        return coordinator.checkApproval();
     }
 
     /** Only a first stage finds the state that it was planned for, so only its plan can be checked in full. */

@@ -17,7 +17,7 @@ import io.stretchc.change.baseline.ChangeScope;
 import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.baseline.PreviousConfiguration;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.OfflineClusters;
+import io.stretchc.cluster.status.membership.OfflineClusters;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;

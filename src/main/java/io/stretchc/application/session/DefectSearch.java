@@ -1,11 +1,11 @@
 package io.stretchc.application.session;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RaftGroupProbe;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.observe.probe.RaftGroupProbe;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
-import io.stretchc.cluster.status.KnownDefect;
+import io.stretchc.cluster.status.checks.KnownDefect;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.repair.Examination;

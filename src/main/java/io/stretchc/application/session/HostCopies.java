@@ -1,6 +1,6 @@
 package io.stretchc.application.session;
 
-import io.stretchc.cluster.status.UnseenSettings;
+import io.stretchc.cluster.status.checks.UnseenSettings;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.ProcessEnvironment;

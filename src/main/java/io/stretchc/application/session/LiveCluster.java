@@ -1,14 +1,14 @@
 package io.stretchc.application.session;
 
-import io.stretchc.cluster.observe.ClientProbe;
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.ConsumerReturnProbe;
 import io.stretchc.cluster.observe.ExpectedCluster;
-import io.stretchc.cluster.observe.FlowProbe;
-import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
-import io.stretchc.cluster.observe.UnsettledGroups;
+import io.stretchc.cluster.observe.deletions.ConsumerReturnProbe;
+import io.stretchc.cluster.observe.flow.FlowProbe;
+import io.stretchc.cluster.observe.probe.ClientProbe;
+import io.stretchc.cluster.observe.probe.Observer;
+import io.stretchc.cluster.observe.probe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClientLimits;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;

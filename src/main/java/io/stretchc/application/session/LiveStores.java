@@ -3,7 +3,7 @@ package io.stretchc.application.session;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.StoreUse;
+import io.stretchc.cluster.status.membership.StoreUse;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;

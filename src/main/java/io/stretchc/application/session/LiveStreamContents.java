@@ -2,9 +2,9 @@ package io.stretchc.application.session;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.backups.store.Accounts;
-import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.recovery.plan.MessageCount;

@@ -4,7 +4,7 @@ import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;

@@ -2,8 +2,8 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.HealthChecks;
-import io.stretchc.cluster.status.UnseenSettings;
+import io.stretchc.cluster.status.checks.HealthChecks;
+import io.stretchc.cluster.status.checks.UnseenSettings;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.Optional;

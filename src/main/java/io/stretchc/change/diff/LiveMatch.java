@@ -4,7 +4,7 @@ import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.RunningStandbys;
+import io.stretchc.cluster.status.membership.RunningStandbys;
 import io.stretchc.compiler.compile.ClaimLimit;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.compile.SettingChange;

@@ -1,7 +1,7 @@
 package io.stretchc.change.survival;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;

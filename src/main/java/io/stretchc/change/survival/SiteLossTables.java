@@ -1,7 +1,7 @@
 package io.stretchc.change.survival;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.DeclaredStreamIndex;
+import io.stretchc.cluster.status.placement.DeclaredStreamIndex;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;

@@ -5,7 +5,7 @@ import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.mirroring.SiteState;
+import io.stretchc.recovery.mirroring.state.SiteState;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.stretchc.application.session.LiveStores;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.report.ClusterStatus;
 import io.stretchc.driver.StoreInspection;
 import io.stretchc.platform.text.Messages;
 import java.time.Duration;

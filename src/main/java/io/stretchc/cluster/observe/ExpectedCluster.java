@@ -90,7 +90,7 @@ public record ExpectedCluster(
     }
 
     /** Returns the expected super-cluster if one of the servers is in it, otherwise a single cluster. */
-    ObservedClusters selectClusters(Collection<ServerState> servers, Predicate<ServerState> isConnected) {
+    public ObservedClusters selectClusters(Collection<ServerState> servers, Predicate<ServerState> isConnected) {
         String single = selectCluster(servers, isConnected);
         if (superCluster == null) {
             return new ObservedClusters(single, List.of());
@@ -111,14 +111,14 @@ public record ExpectedCluster(
     }
 
     /** Returns the expected servers that are not among the given ones. */
-    List<ServerName> findMissing(Collection<ServerState> servers) {
+    public List<ServerName> findMissing(Collection<ServerState> servers) {
         return sites.keySet().stream()
                 .filter(n -> servers.stream().noneMatch(s -> s.name().equals(n)))
                 .toList();
     }
 
     /** A standalone server with leaf node remotes reports its own name as its cluster, although it has none. */
-    String normalizeCluster(ServerName server, String reported) {
+    public String normalizeCluster(ServerName server, String reported) {
         boolean isExpectedStandalone = cluster == null && sites.containsKey(server);
         return isExpectedStandalone && reported.equals(server.text()) ? "" : reported;
     }

@@ -28,7 +28,7 @@ public final class JetStreamList {
         }
 
         /** Returns whether the listing was of the consumers of a stream that does not exist. */
-        boolean isStreamNotFound() {
+        public boolean isStreamNotFound() {
             return isStreamNotFound;
         }
     }

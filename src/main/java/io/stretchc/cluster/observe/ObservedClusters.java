@@ -9,8 +9,8 @@ import java.util.List;
  * @param name the name of the only cluster, or of the super-cluster
  * @param members the clusters of a super-cluster that is observed as one; otherwise empty
  */
-record ObservedClusters(String name, List<String> members) {
-    boolean contains(ServerState server) {
+public record ObservedClusters(String name, List<String> members) {
+    public boolean contains(ServerState server) {
         return members.isEmpty() ? name.equals(server.cluster()) : members.contains(server.cluster());
     }
 }

@@ -17,16 +17,16 @@ public record Timeouts(Duration quiet, Duration ping, Duration request, Duration
             Duration.ofMillis(750), Duration.ofSeconds(5), Duration.ofSeconds(8), Duration.ofSeconds(20), 4);
 
     /** Returns these timeouts with a shorter one per request, for a cluster in which a request has timed out. */
-    Timeouts shortened() {
+    public Timeouts shortened() {
         return new Timeouts(quiet, ping, min(shortRequest(), request), perServer, parallelism);
     }
 
     /** Returns the timeout for a short reply from a server that is known to run, possibly behind a busy link. */
-    Duration shortRequest() {
+    public Duration shortRequest() {
         return quiet.multipliedBy(4);
     }
 
-    static Duration min(Duration first, Duration second) {
+    public static Duration min(Duration first, Duration second) {
         return first.compareTo(second) < 0 ? first : second;
     }
 }

@@ -1,8 +1,16 @@
 /**
- * Turns the monitoring replies of servers into a {@link io.stretchc.cluster.snapshot.ClusterSnapshot}. Each server is
- * trusted only about itself. {@link io.stretchc.cluster.observe.Observer} reads a live cluster through a {@link
- * io.stretchc.cluster.observe.ClusterQuery}; {@link io.stretchc.cluster.observe.ArchiveReader} reads the same replies
- * from an archive of {@code nats audit gather}. The package also has the error types of the JetStream API.
+ * Reads a live cluster without changing it. This package has the connection, {@code ClusterQuery}, with its timeouts and
+ * faults, and what is known about the JetStream API itself: its errors and its paged listings.
+ *
+ * <ul>
+ *   <li>{@code monitoring} requests and parses the monitoring replies of single servers.
+ *   <li>{@code probe} makes a snapshot of them. Start with its {@code Observer}.
+ *   <li>{@code messages} reads the messages of a stream.
+ *   <li>{@code flow} finds out whether mirrors, sources and work queues pass messages on.
+ *   <li>{@code deletions} finds out what clients have deleted.
+ * </ul>
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.stretchc.cluster.observe;
+
+import org.jspecify.annotations.NullMarked;

@@ -40,7 +40,7 @@ public record Finding(
      */
     public record Subject(String text, String displayed, String account, String accountName, String stream) {
         /** Creates a subject that is no part of an account. */
-        static Subject of(String text) {
+        public static Subject of(String text) {
             return new Subject(text, text, "", "", "");
         }
     }

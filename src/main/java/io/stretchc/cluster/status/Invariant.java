@@ -95,7 +95,7 @@ public enum Invariant {
     }
 
     /** Returns whether a plan can establish the invariant. Only these are checked at the end of a plan. */
-    boolean isEstablishedByPlans() {
+    public boolean isEstablishedByPlans() {
         return this != IV108 && category != Category.ENVIRONMENT;
     }
 
@@ -103,7 +103,7 @@ public enum Invariant {
      * Returns whether a cluster that violates the invariant is not healthy. This is the one rule that ties {@code
      * status} to {@code verify}. The exceptions leave all data and its redundancy intact; {@code status} warns of them.
      */
-    boolean isRequiredForHealth() {
+    public boolean isRequiredForHealth() {
         return switch (this) {
             // Servers disagree on the meta leader for a moment after each election. A missing leader degrades anyway.
             case IV101 -> false;

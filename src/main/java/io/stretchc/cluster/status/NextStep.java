@@ -83,7 +83,7 @@ public record NextStep(
     }
 
     /** Creates a step for the nats CLI. Each command runs only if the one before it has succeeded. */
-    static NextStep runNats(String text, Instruction.Nats... commands) {
+    public static NextStep runNats(String text, Instruction.Nats... commands) {
         String commandLine =
                 Stream.of(commands).map(command -> command.render("")).collect(Collectors.joining(" && "));
         return new NextStep(Kind.MANUAL, text, commandLine, List.of(), null, null);
@@ -114,7 +114,7 @@ public record NextStep(
         return new NextStep(kind, answer + " " + text, command, servers, fullAdvice, new Choice(question, label, text));
     }
 
-    boolean suggests(Remedy remedy) {
+    public boolean suggests(Remedy remedy) {
         return advice != null && advice.remedy().equals(remedy);
     }
 }

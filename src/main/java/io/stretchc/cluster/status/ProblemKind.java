@@ -211,8 +211,8 @@ public enum ProblemKind {
         return scope == Scope.CLUSTER;
     }
 
-    /** Returns whether {@link CauseText} lists the problem by its title. It has its own words for the exceptions. */
-    boolean isListedInHeadline() {
+    /** Returns whether {@code CauseText} lists the problem by its title. It has its own words for the exceptions. */
+    public boolean isListedInHeadline() {
         return scope == Scope.CLUSTER
                 && severity == Severity.ERROR
                 && !List.of(META_SPLIT, META_LEADERLESS, SERVER_UNREACHABLE, SERVER_PARTITIONED)
@@ -235,7 +235,7 @@ public enum ProblemKind {
     }
 
     /** Returns whether the problem makes a cluster degraded. */
-    boolean isDegrading() {
+    public boolean isDegrading() {
         return severity == Severity.ERROR;
     }
 }

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
  * Reads a remedy in the notation of the manual, in which a command for the cluster is in backticks and has the word
  * {@code TOPOLOGY}, as in {@code `stretchc plan --lost us TOPOLOGY -o plan.yaml`}. Everything else is text.
  */
-final class RemedyTemplate {
-    static final String TOPOLOGY = "TOPOLOGY";
+public final class RemedyTemplate {
+    public static final String TOPOLOGY = "TOPOLOGY";
 
     private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*+'|\\\\.|[^\\s`'\\\\]++)++");
     private static final Pattern COMMAND = Pattern.compile("(?<=`)stretchc (?<subcommand>[a-z-]+)(?<options>(?: "

@@ -4,13 +4,13 @@
  * <h2>From a snapshot to findings</h2>
  *
  * <ol>
- *   <li>A {@link CheckContext} bundles the topology, the snapshot and optional earlier snapshots. Its {@link
+ *   <li>A {@code CheckContext} bundles the topology, the snapshot and optional earlier snapshots. Its {@code
  *       MembershipView} decides which servers are reachable, lagging or removed.
- *   <li>{@link HealthChecks}, the entry point, runs every check. Checks are static methods, grouped by subject in the
- *       classes named {@code *Checks}. A check reports only what is wrong, to a {@link FindingCollector} collector.
- *   <li>{@code stretchc verify} and the end of each plan ({@link Expectation}) read the results as {@link Finding}s.
- *       {@code stretchc status} and the metrics read them as {@link Problem}s, from which {@link StatusReader} derives
- *       the {@link ClusterState}, a headline and the {@link NextStep}s.
+ *   <li>{@code HealthChecks}, the entry point, runs every check. Checks are static methods, grouped by subject in the
+ *       classes named {@code *Checks}. A check reports only what is wrong, to a {@code FindingCollector} collector.
+ *   <li>{@code stretchc verify} and the end of each plan ({@code Expectation}) read the results as {@link Finding}s.
+ *       {@code stretchc status} and the metrics read them as {@link Problem}s, from which {@code StatusReader} derives
+ *       the {@code ClusterState}, a headline and the {@link NextStep}s.
  * </ol>
  *
  * <h2>Invariants and problem kinds</h2>
@@ -20,13 +20,26 @@
  * ProblemKind} is the symptom, such as {@link ProblemKind#CATCHING_UP} or {@link ProblemKind#REPLICA_STORAGE_FULL}, and
  * decides whether the cluster counts as degraded. The relation is many-to-many, and is stated where a check reports. A
  * warning has a kind but no invariant, so it cannot fail {@code verify}. A consequence of another problem has an
- * invariant but no kind, so {@code status} does not repeat it. {@link HealthChecks} explains how to add a check.
+ * invariant but no kind, so {@code status} does not repeat it. {@code HealthChecks} explains how to add a check.
  *
  * <h2>Partitions</h2>
  *
- * <p>A {@link Survey} has one snapshot for each {@link Partition} that this machine can reach. {@link
- * PartitionComparison} detects a {@link SplitBrain} in it, and {@link BootCheck} decides from it whether a stopped
+ * <p>A {@code Survey} has one snapshot for each {@code Partition} that this machine can reach. {@code
+ * PartitionComparison} detects a {@code SplitBrain} in it, and {@code BootCheck} decides from it whether a stopped
  * server may start. Neither is one of the checks above.
+ *
+ * <h2>Packages</h2>
+ *
+ * <p>This package has the terms in which results are stated: findings, problems and their remedies. Below it:
+ *
+ * <ul>
+ *   <li>{@code membership}: which servers and clusters belong, and which of them respond.
+ *   <li>{@code partition}: surveys, split-brain and the boot check.
+ *   <li>{@code placement}: whether the replicas of a stream are spread over sites as they could be.
+ *   <li>{@code checks}: the health checks.
+ *   <li>{@code report}: the result of {@code stretchc status}.
+ *   <li>{@code assessment}: how that result is derived from the checks.
+ * </ul>
  */
 @org.jspecify.annotations.NullMarked
 package io.stretchc.cluster.status;

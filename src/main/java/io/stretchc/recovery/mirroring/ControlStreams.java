@@ -3,6 +3,7 @@ package io.stretchc.recovery.mirroring;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.mirroring.state.StreamHistory;
 
 /**
  * Changes the streams that stretchc keeps for itself: the {@link ControlBucket}s and the {@link GuardStream}s. Each method

@@ -5,6 +5,10 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.state.Fork;
+import io.stretchc.recovery.mirroring.state.Promotions;
+import io.stretchc.recovery.mirroring.state.SiteConsumer;
+import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.StreamId;
@@ -14,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the changes that are left to give the streams of a site the form of a stage. It finds none once they have it. */
-record RoleChanges(StageContext context) {
+public record RoleChanges(StageContext context) {
     /** The records that a stream can have in its metadata; see {@link Promotions}. */
     static final List<String> RECORD_SETTINGS =
             asSettings(Lists.concat(Fork.METADATA_KEYS, List.of(SiteRoles.EPOCH_KEY)));
@@ -27,7 +31,7 @@ record RoleChanges(StageContext context) {
     }
 
     /** A consumer without a leader is left alone: it can only deliver messages that its copy delivers again. */
-    StreamChanges park() {
+    public StreamChanges park() {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec declared : context.declaredStreams()) {
             SiteStream stream = context.here(declared).orElse(null);
@@ -50,7 +54,7 @@ record RoleChanges(StageContext context) {
         return changes.build();
     }
 
-    StreamChanges recordRoles() {
+    public StreamChanges recordRoles() {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec bucket : context.topology().controlBuckets(context.site(), context.roles())) {
             if (context.here(bucket)
@@ -71,7 +75,7 @@ record RoleChanges(StageContext context) {
     }
 
     /** The promoted stream is parked, because its end is only final once it no longer follows its origin. */
-    StreamChanges promote(Map<StreamId, SettingOverrides> overrides) {
+    public StreamChanges promote(Map<StreamId, SettingOverrides> overrides) {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec declared : context.declaredStreams()) {
             StreamSpec live = overrides
@@ -104,7 +108,7 @@ record RoleChanges(StageContext context) {
     }
 
     /** Returns the promoted streams that have not accepted writes yet. */
-    List<SiteStream> findAwaitingOpening() {
+    public List<SiteStream> findAwaitingOpening() {
         return context.streamsHere()
                 .filter(stream -> stream.hasLeader()
                         && stream.awaitsOpening(context.roles().epoch()))
@@ -112,7 +116,7 @@ record RoleChanges(StageContext context) {
     }
 
     /** Returns a clause for each promoted stream that has not accepted writes yet, and has no leader. */
-    List<String> findElectionsBeforeOpening() {
+    public List<String> findElectionsBeforeOpening() {
         StreamChanges.Builder changes = context.newChanges();
         context.streamsHere()
                 .filter(stream -> stream.awaitsOpening(context.roles().epoch()))
@@ -126,7 +130,7 @@ record RoleChanges(StageContext context) {
      *
      * @param unsaved the forks that the buckets lack
      */
-    StreamChanges open(Map<StreamId, SettingOverrides> overrides, Map<StreamId, Fork> unsaved) {
+    public StreamChanges open(Map<StreamId, SettingOverrides> overrides, Map<StreamId, Fork> unsaved) {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec declared : context.declaredStreams()) {
             SiteStream stream = context.here(declared).orElse(null);
@@ -147,7 +151,7 @@ record RoleChanges(StageContext context) {
     }
 
     /** Returns whether a stream has records in its metadata. */
-    static boolean hasRecords(SiteStream stream) {
+    public static boolean hasRecords(SiteStream stream) {
         return stream.metadata().containsKey(SiteRoles.EPOCH_KEY);
     }
 
@@ -188,7 +192,7 @@ record RoleChanges(StageContext context) {
                         stream.id(), consumer.name(), ConsumerEdit.creation(consumer))));
     }
 
-    StreamChanges createMirrors() {
+    public StreamChanges createMirrors() {
         StreamChanges.Builder changes = context.newChanges();
         context.declaredStreams().stream()
                 .filter(declared ->

@@ -13,6 +13,7 @@ import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.mirroring.state.SiteStream;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -32,8 +33,8 @@ import java.util.stream.Stream;
  *
  * @param bySetting by the name of a setting, as in a {@link StreamSettingChange}
  */
-record SettingOverrides(SortedMap<String, Values> bySetting) {
-    static final SettingOverrides NONE = new SettingOverrides(Collections.emptySortedMap());
+public record SettingOverrides(SortedMap<String, Values> bySetting) {
+    public static final SettingOverrides NONE = new SettingOverrides(Collections.emptySortedMap());
 
     private static final String METADATA = "metadata.";
     private static final String DUPLICATE_WINDOW = "duplicate_window";
@@ -56,7 +57,7 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
      *
      * @param copy the stream that will take its place. Settings that only this one has are overridden too
      */
-    static SettingOverrides find(StreamSpec declaration, SiteStream origin, Optional<SiteStream> copy) {
+    public static SettingOverrides find(StreamSpec declaration, SiteStream origin, Optional<SiteStream> copy) {
         Map<String, JsonNode> declared = settingsOf(declaration);
         Map<String, JsonNode> live = settingsOf(origin);
         Map<String, JsonNode> copied = copy.map(SettingOverrides::settingsOf).orElse(live);
@@ -118,11 +119,11 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
                 .isPresent();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return bySetting.isEmpty();
     }
 
-    List<String> settings() {
+    public List<String> settings() {
         return List.copyOf(bySetting.keySet());
     }
 
@@ -133,13 +134,13 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
     }
 
     /** Returns those that a promotion sets. Another {@code max_age} may not allow the duplicate window yet. */
-    SettingOverrides forPromotion() {
+    public SettingOverrides forPromotion() {
         return only(setting -> setting.equals(MAX_PER_SUBJECT)
                 || (setting.equals(DUPLICATE_WINDOW) && !bySetting.containsKey(MAX_AGE)));
     }
 
     /** Returns those without which a mirror cannot keep the same messages as its origin. None makes it discard any. */
-    SettingOverrides neededBy(SiteStream mirror) {
+    public SettingOverrides neededBy(SiteStream mirror) {
         JsonNode config = JsonText.parseOrMissing(mirror.config());
         return only(setting -> {
             JsonNode live = Objects.requireNonNull(bySetting.get(setting)).live();
@@ -154,7 +155,7 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
     }
 
     /** Leaves out the settings whose declarations have changed since, and the flags that the stream cannot give up. */
-    SettingOverrides applicableTo(StreamSpec declaration, Optional<SiteStream> stream) {
+    public SettingOverrides applicableTo(StreamSpec declaration, Optional<SiteStream> stream) {
         Map<String, JsonNode> declared = settingsOf(declaration);
         Map<String, JsonNode> current = stream.map(SettingOverrides::settingsOf).orElse(Map.of());
         return only(setting -> {
@@ -166,7 +167,7 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
     }
 
     /** Returns the declaration with the live values. */
-    StreamSpec applyTo(StreamSpec declared) {
+    public StreamSpec applyTo(StreamSpec declared) {
         return declared.withSettings(declared.config()
                 .settings()
                 .edit(settings -> bySetting.forEach((setting, values) -> set(settings, setting, values.live()))));
@@ -190,7 +191,7 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
         }
     }
 
-    String toJson() {
+    public String toJson() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         bySetting.forEach((setting, values) -> {
             ObjectNode entry = json.putObject(setting);
@@ -201,7 +202,7 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
     }
 
     /** Parses the result of {@link #toJson}. */
-    static SettingOverrides parse(String text) {
+    public static SettingOverrides parse(String text) {
         var overrides = new TreeMap<String, Values>();
         JsonText.parseOrMissing(text)
                 .properties()

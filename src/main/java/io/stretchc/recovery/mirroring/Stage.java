@@ -68,12 +68,12 @@ public record Stage(
         }
 
         /** Returns whether such a stage applies the ordinary plan of one cluster. */
-        boolean isSitePlan() {
+        public boolean isSitePlan() {
             return this == CHANGE_SITE || this == FENCE;
         }
 
         /** Returns the beginning of the ids of such stages. */
-        String idPrefix() {
+        public String idPrefix() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }

@@ -8,6 +8,9 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.SiteConsumer;
+import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -22,30 +25,30 @@ import java.util.stream.Stream;
  *
  * @param view the site, the roles to work towards, and the streams to leave alone
  */
-record StageContext(MirroredTopology topology, SiteView view, MirroredState state) {
+public record StageContext(MirroredTopology topology, SiteView view, MirroredState state) {
 
-    StageContext forOtherSite() {
+    public StageContext forOtherSite() {
         return new StageContext(topology, SiteView.of(otherSite(), roles()), state);
     }
 
-    SiteName site() {
+    public SiteName site() {
         return view.site();
     }
 
-    SiteName otherSite() {
+    public SiteName otherSite() {
         return topology.otherSite(site());
     }
 
-    SiteRoles roles() {
+    public SiteRoles roles() {
         return Objects.requireNonNull(view.roles());
     }
 
-    boolean isStandby() {
+    public boolean isStandby() {
         return !site().equals(roles().primary());
     }
 
     /** Returns the declared streams that the stage works on. A mirror that the topology declares itself has no role. */
-    List<StreamSpec> declaredStreams() {
+    public List<StreamSpec> declaredStreams() {
         Set<String> omitted = Set.copyOf(view.omittedStreams());
         return topology.source().streams().stream()
                 .filter(stream -> !omitted.contains(stream.qualifiedName()) && !isDeclaredExternalMirror(stream))
@@ -58,25 +61,25 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
     }
 
     /** Returns the declared streams that exist in this site. */
-    Stream<SiteStream> streamsHere() {
+    public Stream<SiteStream> streamsHere() {
         return declaredStreams().stream().flatMap(declared -> here(declared).stream());
     }
 
-    boolean hasOpenStreams() {
+    public boolean hasOpenStreams() {
         return streamsHere().anyMatch(SiteStream::acceptsWrites);
     }
 
-    boolean hasParkedStreams() {
+    public boolean hasParkedStreams() {
         return streamsHere().anyMatch(SiteStream::isParked);
     }
 
     /** Returns whether a stream is still to be promoted, or was promoted and is still to be opened. */
-    boolean hasUnfinishedPromotions() {
+    public boolean hasUnfinishedPromotions() {
         return streamsHere().anyMatch(stream -> stream.isMirror() || stream.awaitsOpening(roles().epoch()));
     }
 
     /** Returns whether a stream or consumer of this site has yet to take up the work of the primary. */
-    boolean isTakeoverUnfinished() {
+    public boolean isTakeoverUnfinished() {
         boolean isGuarded = topology.streamAccounts().stream()
                 .anyMatch(account -> guardOf(account).isPresent());
         return isGuarded
@@ -95,25 +98,25 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
     }
 
     /** Returns whether the stage belongs to a switchover that no site has recorded yet. */
-    boolean isUndecided() {
+    public boolean isUndecided() {
         return state.roles().filter(live -> live.epoch() < roles().epoch()).isPresent();
     }
 
     /** Returns the view for the plan of a standby. A mirror is created after its origin, and by a stage of its own. */
-    SiteView viewOfMirrors() {
+    public SiteView viewOfMirrors() {
         return viewWithout(
                 declared -> here(declared).filter(SiteStream::isMirror).isEmpty());
     }
 
     /** Returns the view for the plan of a primary, which would open a mirror or a parked stream whatever the other site does. */
-    SiteView viewOfOpenStreams() {
+    public SiteView viewOfOpenStreams() {
         return viewWithout(declared -> here(declared)
                 .filter(live -> live.isMirror() || live.isParked())
                 .isPresent());
     }
 
     /** Returns the view that also omits these declared streams. */
-    SiteView viewWithout(Predicate<StreamSpec> isOmitted) {
+    public SiteView viewWithout(Predicate<StreamSpec> isOmitted) {
         return view.omitting(Lists.concat(
                 view.omittedStreams(),
                 declaredStreams().stream()
@@ -123,12 +126,12 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
     }
 
     /** Returns the context with only some of its declared streams. */
-    StageContext narrowedTo(Predicate<StreamSpec> isKept) {
+    public StageContext narrowedTo(Predicate<StreamSpec> isKept) {
         return new StageContext(topology, viewWithout(isKept.negate()), state);
     }
 
     /** Returns the accounts with declared streams that have their {@link ControlBucket} in this site. */
-    List<String> accountsWithBucket() {
+    public List<String> accountsWithBucket() {
         return topology.streamAccounts().stream()
                 .map(AccountName::text)
                 .filter(account -> state.find(site(), new StreamId(account, ControlBucket.streamName(site())))
@@ -136,26 +139,26 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
                 .toList();
     }
 
-    Optional<SiteStream> guardOf(AccountName account) {
+    public Optional<SiteStream> guardOf(AccountName account) {
         return state.find(site(), new StreamId(account.text(), GuardStream.name(site())));
     }
 
-    Optional<SiteStream> here(StreamSpec stream) {
+    public Optional<SiteStream> here(StreamSpec stream) {
         return state.find(site(), StreamId.of(stream));
     }
 
-    Optional<SiteStream> there(StreamSpec stream) {
+    public Optional<SiteStream> there(StreamSpec stream) {
         return state.find(otherSite(), StreamId.of(stream));
     }
 
     /** A mirror in this site, and the stream in the other site that it follows. */
-    record Pair(SiteStream origin, SiteStream mirror) {
-        boolean hasLeaders() {
+    public record Pair(SiteStream origin, SiteStream mirror) {
+        public boolean hasLeaders() {
             return origin.hasLeader() && mirror.hasLeader();
         }
     }
 
-    List<Pair> mirrors() {
+    public List<Pair> mirrors() {
         return declaredStreams().stream()
                 .flatMap(stream -> here(stream)
                         .filter(SiteStream::isMirror)
@@ -167,7 +170,7 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
     }
 
     /** Returns the streams that should be mirrors in this site, but are not. */
-    List<SiteStream> formerOrigins() {
+    public List<SiteStream> formerOrigins() {
         return declaredStreams().stream()
                 .filter(stream -> stream.isMirrored()
                         && there(stream).filter(other -> !other.isMirror()).isPresent())
@@ -177,7 +180,7 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
     }
 
     /** Returns the streams that are to become mirrors, also if the other site has yet to promote its own. */
-    List<SiteStream> streamsToDemote() {
+    public List<SiteStream> streamsToDemote() {
         return declaredStreams().stream()
                 .filter(StreamSpec::isMirrored)
                 .flatMap(stream -> here(stream).stream())
@@ -185,7 +188,7 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
                 .toList();
     }
 
-    StreamChanges.Builder newChanges() {
+    public StreamChanges.Builder newChanges() {
         return new StreamChanges.Builder(topology.source());
     }
 }

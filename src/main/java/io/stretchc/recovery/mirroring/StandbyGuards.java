@@ -9,6 +9,7 @@ import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
@@ -24,26 +25,26 @@ import java.util.stream.Stream;
  *
  * @param context that site
  */
-record StandbyGuards(StageContext context) {
+public record StandbyGuards(StageContext context) {
     /** The meta group counts towards {@code max_ha_assets}. */
     private static final int OTHER_HA_ASSETS = 1;
 
     /** Returns the accounts whose guard is missing, has other subjects, or takes room that other streams need. */
-    List<AccountName> findOutdated() {
+    public List<AccountName> findOutdated() {
         return context.topology().streamAccounts().stream()
                 .filter(account -> !findSubjects(account).equals(subjectsOfGuard(account)))
                 .toList();
     }
 
     /** Returns the accounts in which an application could open a stream, whether or not they have room for a guard. */
-    List<AccountName> findUnguarded() {
+    public List<AccountName> findUnguarded() {
         return context.topology().streamAccounts().stream()
                 .filter(account -> !subjectsOfGuard(account).containsAll(findNeededSubjects(account)))
                 .toList();
     }
 
     /** Brings the guards up to date, and returns a warning for each that fails. Mirroring works without them. */
-    List<String> update(Sites sites) throws QueryFault {
+    public List<String> update(Sites sites) throws QueryFault {
         return sites.history().queryEach(findOutdated(), account -> tryUpdate(account, sites.control())).stream()
                 .flatMap(Optional::stream)
                 .toList();

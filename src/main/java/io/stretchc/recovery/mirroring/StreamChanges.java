@@ -10,6 +10,8 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.state.SiteConsumer;
+import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.DeleteStream;
@@ -38,7 +40,7 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
     }
 
     /** Returns the changes of all other streams. */
-    StreamChanges without(Set<StreamId> streams) {
+    public StreamChanges without(Set<StreamId> streams) {
         return new StreamChanges(
                 actions.stream()
                         .filter(action -> !streams.contains(action.stream()))
@@ -59,7 +61,7 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
     }
 
     /** Collects changes. The engine runs those of one stream in order, and different streams at the same time. */
-    static final class Builder {
+    public static final class Builder {
         private final Topology topology;
         private final List<StreamAction> streamActions = new ArrayList<>();
         private final List<StreamAction> consumerActions = new ArrayList<>();
@@ -70,25 +72,25 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
             this.topology = topology;
         }
 
-        void create(StreamSpec stream) {
+        public void create(StreamSpec stream) {
             forms.put(StreamId.of(stream), new RequiredLimits(topology).addTo(stream));
             streamActions.add(new StreamAction.CreateStream(
                     StreamId.of(stream), stream.replicas(), topology.placementTags(stream)));
         }
 
-        void restore(StreamSpec stream, Backup backup) {
+        public void restore(StreamSpec stream, Backup backup) {
             forms.put(StreamId.of(stream), new RequiredLimits(topology).addTo(stream));
             streamActions.add(new StreamAction.RestoreStream(
                     StreamId.of(stream), stream.replicas(), topology.placementTags(stream), backup));
         }
 
-        void delete(SiteStream stream) {
+        public void delete(SiteStream stream) {
             streamActions.add(new DeleteStream(stream.id(), List.of()));
         }
 
         /** Moves the leader if it lacks messages that a follower is known to have. Returns whether it does. */
         @CanIgnoreReturnValue
-        boolean replaceIncompleteLeader(SiteStream stream) {
+        public boolean replaceIncompleteLeader(SiteStream stream) {
             List<ServerName> successors = stream.stored().betterLeaders();
             if (!successors.isEmpty()) {
                 streamActions.add(new StreamAction.MoveStreamLeader(stream.id(), successors));
@@ -97,7 +99,7 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
         }
 
         /** Gives these settings the values of the wanted form, or removes them. All others stay as they are. */
-        void edit(SiteStream stream, StreamSpec form, List<String> settings) {
+        public void edit(SiteStream stream, StreamSpec form, List<String> settings) {
             StreamSpec wanted = new RequiredLimits(topology).addTo(form);
             List<StreamSettingChange> changes = StreamEdit.changes(stream.config(), wanted, settings).stream()
                     .filter(change -> settings.contains(change.setting()))
@@ -109,31 +111,31 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
         }
 
         /** Adds an update of a consumer, unless it has this configuration. */
-        void edit(StreamId stream, SiteConsumer consumer, String config) {
+        public void edit(StreamId stream, SiteConsumer consumer, String config) {
             List<StreamSettingChange> changes = ConsumerEdit.betweenConfigurations(consumer.config(), config);
             if (!changes.isEmpty()) {
                 add(new ConsumerAction.EditConsumer(stream, consumer.name(), changes));
             }
         }
 
-        void add(ConsumerAction action) {
+        public void add(ConsumerAction action) {
             consumerActions.add(action);
         }
 
         /** Returns whether the stream has a leader, and otherwise notes that the changes wait for one. */
-        boolean requireLeader(SiteName site, SiteStream stream) {
+        public boolean requireLeader(SiteName site, SiteStream stream) {
             if (!stream.hasLeader()) {
                 waitFor(Messages.format("stream `%s` has no leader in site `%s`", stream.id(), site));
             }
             return stream.hasLeader();
         }
 
-        void waitFor(String obstacle) {
+        public void waitFor(String obstacle) {
             waitingFor.add(obstacle);
         }
 
         /** Streams come first: writes stop and resume before the consumers follow. */
-        StreamChanges build() {
+        public StreamChanges build() {
             List<StreamAction> byPhase = streamActions.stream()
                     .sorted(Comparator.comparing(StreamAction::phase))
                     .toList();

@@ -2,6 +2,7 @@ package io.stretchc.recovery.mirroring;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Stored;
+import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
@@ -93,16 +94,16 @@ public record StreamOutlook(
             long resumesAt) {}
 
     /** Returns whether the outlook of a failover promises that the stream keeps messages. */
-    boolean keepsMessages() {
+    public boolean keepsMessages() {
         return (outcome == Outcome.CUT && sequence > 0) || (outcome == Outcome.REOPENED && messages > 0);
     }
 
-    static StreamOutlook ofFailover(StreamId stream, Outcome outcome) {
+    public static StreamOutlook ofFailover(StreamId stream, Outcome outcome) {
         return new StreamOutlook(stream, Phase.FAILOVER, outcome, 0, null, 0, 0, List.of());
     }
 
     /** Creates an outlook that concerns all messages of a stream that has a leader. */
-    static StreamOutlook of(SiteStream stream, Phase phase, Outcome outcome) {
+    public static StreamOutlook of(SiteStream stream, Phase phase, Outcome outcome) {
         return new StreamOutlook(
                 stream.id(),
                 phase,

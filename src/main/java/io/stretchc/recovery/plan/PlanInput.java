@@ -2,8 +2,8 @@ package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.ReplacementResolver;
-import io.stretchc.cluster.status.RunningStandbys;
+import io.stretchc.cluster.status.membership.ReplacementResolver;
+import io.stretchc.cluster.status.membership.RunningStandbys;
 import io.stretchc.compiler.check.DerivedStandbys;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;

@@ -2,7 +2,7 @@ package io.stretchc.recovery.repair;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.Invariant;
-import io.stretchc.cluster.status.KnownDefect;
+import io.stretchc.cluster.status.checks.KnownDefect;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.steps.RepairAction;
 import io.stretchc.recovery.steps.StreamId;

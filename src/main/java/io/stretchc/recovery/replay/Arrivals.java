@@ -1,10 +1,10 @@
 package io.stretchc.recovery.replay;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawMessage;
-import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.cluster.observe.messages.RawMessage;
+import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.StoredMessage;
-import io.stretchc.recovery.mirroring.ReplayProgress;
+import io.stretchc.recovery.mirroring.state.ReplayProgress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.stretchc.recovery.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawHeaders;
-import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.cluster.observe.messages.RawHeaders;
+import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.StreamName;

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.replay;
 
-import io.stretchc.cluster.observe.RawHeaders;
-import io.stretchc.cluster.observe.RawMessage;
+import io.stretchc.cluster.observe.messages.RawHeaders;
+import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.platform.hash.Sha256;
 import java.nio.ByteBuffer;

@@ -8,8 +8,8 @@ import static io.stretchc.recovery.replay.MessageOutline.SOURCE;
 import static io.stretchc.recovery.replay.MessageOutline.TTL;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawHeaders;
-import io.stretchc.recovery.mirroring.ReplayOutcome;
+import io.stretchc.cluster.observe.messages.RawHeaders;
+import io.stretchc.recovery.mirroring.tail.ReplayOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

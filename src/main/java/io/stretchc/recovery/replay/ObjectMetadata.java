@@ -1,7 +1,7 @@
 package io.stretchc.recovery.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.cluster.observe.RawMessage;
+import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.platform.json.JsonText;
 import java.nio.charset.StandardCharsets;

@@ -2,13 +2,13 @@ package io.stretchc.recovery.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawMessage;
-import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.cluster.observe.messages.RawMessage;
+import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.ReplayOutcome;
-import io.stretchc.recovery.mirroring.ReplayProgress;
-import io.stretchc.recovery.mirroring.ReplayReport;
+import io.stretchc.recovery.mirroring.state.ReplayProgress;
+import io.stretchc.recovery.mirroring.tail.ReplayOutcome;
+import io.stretchc.recovery.mirroring.tail.ReplayReport;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import java.time.Duration;

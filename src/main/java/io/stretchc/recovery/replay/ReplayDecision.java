@@ -1,7 +1,7 @@
 package io.stretchc.recovery.replay;
 
-import io.stretchc.cluster.observe.RawHeaders;
-import io.stretchc.recovery.mirroring.ReplayOutcome;
+import io.stretchc.cluster.observe.messages.RawHeaders;
+import io.stretchc.recovery.mirroring.tail.ReplayOutcome;
 
 /** What is to be done with a saved message. */
 sealed interface ReplayDecision {

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.replay;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.cluster.observe.messages.RawHeaders;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.hash.Sha256;
-import io.stretchc.recovery.mirroring.ReplayOutcome;
+import io.stretchc.recovery.mirroring.tail.ReplayOutcome;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -31,8 +31,7 @@ public final class ApplyFailure extends StretchcException {
         this.step = step;
     }
 
-    @Nullable
-    Step step() {
+    public @Nullable Step step() {
         return step;
     }
 

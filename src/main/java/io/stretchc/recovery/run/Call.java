@@ -40,7 +40,7 @@ public record Call(String detail, Duration retryInterval, Making operation) {
             this(good, passing, text, /* isRefusal= */ false);
         }
 
-        static Reply refused(String text) {
+        public static Reply refused(String text) {
             return new Reply(/* mayHaveSucceeded= */ false, /* isRetryable= */ false, text, /* isRefusal= */ true);
         }
 

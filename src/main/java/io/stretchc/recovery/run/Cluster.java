@@ -2,8 +2,8 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.ServedProbe;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.observe.probe.ServedProbe;
 import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.served.Removals;

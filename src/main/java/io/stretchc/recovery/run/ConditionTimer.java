@@ -5,16 +5,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Measures, for each key, how long a condition has been true in consecutive snapshots. */
-final class ConditionTimer {
+public final class ConditionTimer {
     private final Clock clock;
     private final Map<Object, Long> startNanos = new HashMap<>();
 
-    ConditionTimer(Clock clock) {
+    public ConditionTimer(Clock clock) {
         this.clock = clock;
     }
 
     /** Records the condition's current value, and returns whether it has been true for longer than the duration. */
-    boolean hasLasted(Object key, boolean isTrue, Duration duration) {
+    public boolean hasLasted(Object key, boolean isTrue, Duration duration) {
         if (!isTrue) {
             reset(key);
             return false;

@@ -4,11 +4,11 @@ import io.stretchc.recovery.repair.Stopwatch;
 import java.time.Duration;
 
 /** Measures the time since it was created or last restarted. */
-final class ElapsedTimer implements Stopwatch {
+public final class ElapsedTimer implements Stopwatch {
     private final Clock clock;
     private long startNanos;
 
-    ElapsedTimer(Clock clock) {
+    public ElapsedTimer(Clock clock) {
         this.clock = clock;
         this.startNanos = clock.nanos();
     }

@@ -8,6 +8,18 @@ import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.execution.PlanRepairs;
+import io.stretchc.recovery.run.execution.StepChain;
+import io.stretchc.recovery.run.execution.StepExecution;
+import io.stretchc.recovery.run.guard.SplitBrainGuard;
+import io.stretchc.recovery.run.resume.ObservedProgress;
+import io.stretchc.recovery.run.schedule.ChainQueue;
+import io.stretchc.recovery.run.schedule.OverheadMeter;
+import io.stretchc.recovery.run.schedule.ParallelGroup;
+import io.stretchc.recovery.run.session.ApplySession;
+import io.stretchc.recovery.run.session.ClusterPoller;
+import io.stretchc.recovery.run.watch.CopyVerification;
+import io.stretchc.recovery.run.watch.WriteAvailability;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
@@ -36,7 +48,7 @@ import org.slf4j.LoggerFactory;
  *         <li>Repeat finished steps whose effect has lapsed: a quorum rescue or a leader move.
  *         <li>Start waiting chains, the most urgent first, within the limits ({@link ChainQueue}).
  *         <li>Advance the current step of each running chain ({@link StepExecution}). The step finishes, starts a
- *             repair ({@link RepairRunner}), makes its call, waits, or stops the run. The locks are checked before
+ *             repair ({@code RepairRunner}), makes its call, waits, or stops the run. The locks are checked before
  *             each call.
  *         <li>In a failover, announce once that writes are accepted again ({@link WriteAvailability}).
  *         <li>Sleep until a call returns or the poll interval ends.
@@ -64,7 +76,7 @@ public final class Engine {
     private static final Duration MAX_IDLE_POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration REPLY_CHECK_INTERVAL = Duration.ofMillis(5);
     /** How often the operator is told what the run is waiting for. */
-    static final Duration WAIT_REPORT_INTERVAL = Duration.ofSeconds(2);
+    public static final Duration WAIT_REPORT_INTERVAL = Duration.ofSeconds(2);
 
     /** If more chains than this fail, the cause is probably not in their streams, and no others should start. */
     private static final int MAX_CHAINS_SET_ASIDE = 3;
@@ -75,7 +87,7 @@ public final class Engine {
     private final SplitBrainGuard splitBrainGuard;
     private final ClusterPoller poller;
     /** The same list as {@link ApplySession#runningChains}. */
-    private final List<StepChain> running;
+    private final List<StepChain> running = new ArrayList<>();
 
     /** The failures of the chains that are set aside. The first ends the run once the others of its group are done. */
     private final List<ApplyFailure> setAside = new ArrayList<>();
@@ -139,7 +151,7 @@ public final class Engine {
         }
 
         /** Returns this setup for another plan. */
-        Setup withPlan(Plan other, EndCheck itsEndCheck) {
+        public Setup withPlan(Plan other, EndCheck itsEndCheck) {
             return new Setup(
                     other,
                     topology,
@@ -211,7 +223,7 @@ public final class Engine {
      * @param hasSuccessor tells whether another plan gets past a blocked step; the engine then stops
      * @param sinceStart the time since the run began
      */
-    Engine(
+    public Engine(
             Setup setup,
             Progress progress,
             Executor threads,
@@ -224,7 +236,7 @@ public final class Engine {
         this.splitBrainGuard =
                 new SplitBrainGuard(setup.plan(), setup.topology().backbone());
         this.poller = session.poller;
-        this.running = session.runningChains;
+        session.shareRunningChains(running);
         this.planRepairs = new PlanRepairs(session, splitBrainGuard);
     }
 
@@ -244,7 +256,7 @@ public final class Engine {
     }
 
     /** Whether the steps on the consumers of one stream run one after the other. */
-    enum ConsumerOrder {
+    public enum ConsumerOrder {
         WITH_THEIR_STREAM,
         INDEPENDENT
     }
@@ -278,7 +290,7 @@ public final class Engine {
     }
 
     /** Waits until the calls of a run that has stopped have returned, so that the next snapshot shows their effects. */
-    void awaitCallsInFlight() throws ApplyFailure {
+    public void awaitCallsInFlight() throws ApplyFailure {
         while (session.hasCallsInFlight()) {
             poller.sleep(REPLY_CHECK_INTERVAL);
         }

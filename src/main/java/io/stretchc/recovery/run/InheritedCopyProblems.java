@@ -1,12 +1,12 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.CheckContext;
-import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Finding;
-import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.ProblemKind;
+import io.stretchc.cluster.status.checks.CheckContext;
+import io.stretchc.cluster.status.checks.ConfigComparison;
+import io.stretchc.cluster.status.checks.HealthChecks;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StreamId;

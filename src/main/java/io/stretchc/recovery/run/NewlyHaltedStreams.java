@@ -12,24 +12,24 @@ import java.util.List;
 import java.util.Optional;
 
 /** The streams that have halted since a plan was created, and for which it has no step. They do not fail it. */
-record NewlyHaltedStreams(Plan plan, List<StreamId> streams) {
+public record NewlyHaltedStreams(Plan plan, List<StreamId> streams) {
     /** Most elections end before the servers are asked for their health. */
-    static final Duration DELAY = Duration.ofSeconds(5);
+    public static final Duration DELAY = Duration.ofSeconds(5);
 
     /** Returns a snapshot with the servers' health if that shows such a stream, and otherwise the given one. */
-    static ClusterSnapshot reveal(ApplySession session, ClusterSnapshot polled) {
+    public static ClusterSnapshot reveal(Plan plan, Cluster cluster, ClusterSnapshot polled) {
         if (polled.streams().stream().allMatch(stream -> stream.live().leader() != null)) {
             return polled;
         }
         try {
-            ClusterSnapshot probed = session.setup.cluster().lookWithListings();
-            return in(session.plan(), probed).streams().isEmpty() ? polled : probed;
+            ClusterSnapshot probed = cluster.lookWithListings();
+            return in(plan, probed).streams().isEmpty() ? polled : probed;
         } catch (QueryFault e) {
             return polled; // The missing leader stays a violation.
         }
     }
 
-    static NewlyHaltedStreams in(Plan plan, ClusterSnapshot snapshot) {
+    public static NewlyHaltedStreams in(Plan plan, ClusterSnapshot snapshot) {
         return new NewlyHaltedStreams(
                 plan,
                 HaltedStream.in(snapshot).stream()
@@ -40,7 +40,7 @@ record NewlyHaltedStreams(Plan plan, List<StreamId> streams) {
                         .toList());
     }
 
-    Optional<String> describe() {
+    public Optional<String> describe() {
         List<String> names = streams.stream().map(plan::displayName).toList();
         return names.isEmpty()
                 ? Optional.empty()

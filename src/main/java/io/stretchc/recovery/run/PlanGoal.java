@@ -63,12 +63,12 @@ public final class PlanGoal {
     }
 
     /** Returns whether the plan fails over, permanently or temporarily. */
-    boolean isFailover() {
+    public boolean isFailover() {
         return scenario.lost() != null;
     }
 
     /** Returns the servers that the operator has declared permanently lost. */
-    List<ServerName> findServersDeclaredLost(ClusterModel cluster) {
+    public List<ServerName> findServersDeclaredLost(ClusterModel cluster) {
         if (!scenario.assumesPermanentLoss()) {
             return List.of();
         }
@@ -85,12 +85,12 @@ public final class PlanGoal {
     }
 
     /** Returns whether the plan begins with a server that was down or cut off when it was created. */
-    boolean restartsStrandedServer() {
+    public boolean restartsStrandedServer() {
         return plan.steps().stream().anyMatch(PlanGoal::isRestartOfStrandedServer);
     }
 
     /** Every other restart has preconditions, since the cluster must be able to do without a running server. */
-    static boolean isRestartOfStrandedServer(Step step) {
+    public static boolean isRestartOfStrandedServer(Step step) {
         return step.action().restartedServer() != null && step.before().isEmpty();
     }
 

@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the streams that lost all replicas, and that nats-server has created again during a plan. */
-record RecreatedStreams(Plan plan) {
+public record RecreatedStreams(Plan plan) {
 
     /**
      * Finds the lost streams that the removals have given too few new replicas, because their placement lacks servers
      * (2.10.27, 2.15.4). Only now can they be moved, which needs the credentials of their account.
      */
-    List<StreamId> findUnderReplicated(ClusterSnapshot snapshot) {
+    public List<StreamId> findUnderReplicated(ClusterSnapshot snapshot) {
         if (!PlanGoal.of(plan).isPermanentFailover()) {
             return List.of();
         }
@@ -65,7 +65,7 @@ record RecreatedStreams(Plan plan) {
     }
 
     /** Returns the warnings of the verification about streams that nats-server has created again. */
-    List<String> describeEmpty(ClusterSnapshot snapshot) {
+    public List<String> describeEmpty(ClusterSnapshot snapshot) {
         return Stream.concat(describeWritable(snapshot).stream(), describeUnlisted(snapshot).stream())
                 .toList();
     }
@@ -120,7 +120,7 @@ record RecreatedStreams(Plan plan) {
      * enough: a server that came back empty rejoins its streams, without messages, as soon as there is a meta leader
      * (2.10.27).
      */
-    static boolean hasLostQuorum(ClusterSnapshot snapshot, StreamState stream) {
+    public static boolean hasLostQuorum(ClusterSnapshot snapshot, StreamState stream) {
         return stream.live().leader() == null
                 && !Quorum.isReached(
                         countReachablePeers(snapshot, stream), stream.members().size());

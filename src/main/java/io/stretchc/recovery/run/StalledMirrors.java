@@ -11,8 +11,8 @@ import java.util.Optional;
  * The mirrors and sourcing streams that have lost contact with a working origin, in accounts without credentials. A
  * leader change reconnects them, but only their owner can request one. They therefore do not fail a plan.
  */
-record StalledMirrors(Plan plan, List<StreamId> streams) {
-    static StalledMirrors in(Plan plan, ClusterSnapshot snapshot) {
+public record StalledMirrors(Plan plan, List<StreamId> streams) {
+    public static StalledMirrors in(Plan plan, ClusterSnapshot snapshot) {
         return new StalledMirrors(
                 plan,
                 snapshot.streams().stream()
@@ -22,7 +22,7 @@ record StalledMirrors(Plan plan, List<StreamId> streams) {
                         .toList());
     }
 
-    Optional<String> describe() {
+    public Optional<String> describe() {
         List<String> names = streams.stream().map(plan::displayName).toList();
         return names.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
                 Warning: %s [receives nothing from its origin|receive nothing from their origins]. Such a stream

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.cluster.status.Expectation;
+import io.stretchc.cluster.status.checks.Expectation;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;

@@ -6,10 +6,10 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.MirroredState;
-import io.stretchc.recovery.mirroring.SavedTail;
 import io.stretchc.recovery.mirroring.Stage;
-import io.stretchc.recovery.mirroring.TailReplay;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.SavedTail;
+import io.stretchc.recovery.mirroring.tail.TailReplay;
 import java.util.List;
 import java.util.stream.Collectors;
 

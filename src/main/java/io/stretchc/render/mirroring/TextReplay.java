@@ -2,9 +2,9 @@ package io.stretchc.render.mirroring;
 
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.ReplayOutcome;
-import io.stretchc.recovery.mirroring.ReplayReport;
-import io.stretchc.recovery.mirroring.SavedTail;
+import io.stretchc.recovery.mirroring.state.SavedTail;
+import io.stretchc.recovery.mirroring.tail.ReplayOutcome;
+import io.stretchc.recovery.mirroring.tail.ReplayReport;
 import java.util.List;
 import java.util.stream.Collectors;
 

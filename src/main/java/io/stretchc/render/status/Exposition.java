@@ -1,6 +1,6 @@
 package io.stretchc.render.status;
 
-import io.stretchc.cluster.status.ServerStatus;
+import io.stretchc.cluster.status.report.ServerStatus;
 import io.stretchc.render.TextLines;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroringProblem;
+import io.stretchc.recovery.mirroring.status.MirroringProblem;
 import io.stretchc.render.Markdown;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;

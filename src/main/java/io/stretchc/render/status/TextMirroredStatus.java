@@ -1,19 +1,19 @@
 package io.stretchc.render.status;
 
-import io.stretchc.cluster.status.ClusterStatus;
-import io.stretchc.cluster.status.Health;
-import io.stretchc.cluster.status.SiteOverview;
-import io.stretchc.cluster.status.StreamStatus;
+import io.stretchc.cluster.status.report.ClusterStatus;
+import io.stretchc.cluster.status.report.Health;
+import io.stretchc.cluster.status.report.SiteOverview;
+import io.stretchc.cluster.status.report.StreamStatus;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirrorStatus;
-import io.stretchc.recovery.mirroring.MirroredStatus;
-import io.stretchc.recovery.mirroring.MirroringProblem;
-import io.stretchc.recovery.mirroring.MirroringStatus;
+import io.stretchc.recovery.mirroring.status.MirrorStatus;
+import io.stretchc.recovery.mirroring.status.MirroredStatus;
+import io.stretchc.recovery.mirroring.status.MirroringProblem;
+import io.stretchc.recovery.mirroring.status.MirroringStatus;
 import io.stretchc.render.FindingGroup;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextTable;

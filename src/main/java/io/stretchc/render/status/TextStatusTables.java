@@ -2,10 +2,10 @@ package io.stretchc.render.status;
 
 import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.status.DisplayedNames;
-import io.stretchc.cluster.status.ServerStatus;
-import io.stretchc.cluster.status.SiteOverview;
-import io.stretchc.cluster.status.SplitBrain;
-import io.stretchc.cluster.status.StreamStatus;
+import io.stretchc.cluster.status.partition.SplitBrain;
+import io.stretchc.cluster.status.report.ServerStatus;
+import io.stretchc.cluster.status.report.SiteOverview;
+import io.stretchc.cluster.status.report.StreamStatus;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.ByteCounts;

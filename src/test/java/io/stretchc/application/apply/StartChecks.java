@@ -8,7 +8,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
-import io.stretchc.recovery.run.ReplanningEngine;
+import io.stretchc.recovery.run.resume.ReplanningEngine;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.status.ConfigComparison;
+import io.stretchc.cluster.status.checks.ConfigComparison;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;

@@ -2,7 +2,7 @@ package io.stretchc.application.mirroring;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.mirroring.StreamHistory;
+import io.stretchc.recovery.mirroring.state.StreamHistory;
 import java.util.function.BiFunction;
 
 /** Gives the tests of other packages the reader of live messages. */

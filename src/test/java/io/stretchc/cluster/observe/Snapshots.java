@@ -1,5 +1,6 @@
 package io.stretchc.cluster.observe;
 
+import io.stretchc.cluster.observe.probe.Observer;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -19,11 +20,11 @@ public final class Snapshots {
     }
 
     /** Observes a cluster with connections to other accounts. */
-    static ClusterSnapshot of(ClusterQuery system, SortedMap<String, ClusterQuery> accounts) throws QueryFault {
+    public static ClusterSnapshot of(ClusterQuery system, SortedMap<String, ClusterQuery> accounts) throws QueryFault {
         return new Observer(system, accounts, SHORT, InstantSource.system()).observe(ExpectedCluster.NONE);
     }
 
-    static Observer observerOf(ClusterQuery system) {
+    public static Observer observerOf(ClusterQuery system) {
         return new Observer(system, new TreeMap<>(), SHORT, InstantSource.system());
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.NextStep;
-import io.stretchc.cluster.status.StatusReader;
+import io.stretchc.cluster.status.assessment.StatusReader;
 import io.stretchc.language.topology.ServerName;
 import java.time.Duration;
 import java.time.Instant;

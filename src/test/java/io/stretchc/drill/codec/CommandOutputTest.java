@@ -3,10 +3,10 @@ package io.stretchc.drill.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.MessageFlow;
-import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.status.ConfigComparison;
-import io.stretchc.cluster.status.HealthChecks;
+import io.stretchc.cluster.status.checks.CheckContext;
+import io.stretchc.cluster.status.checks.ConfigComparison;
+import io.stretchc.cluster.status.checks.HealthChecks;
 import io.stretchc.drill.report.AuditOutput;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.Divergence;

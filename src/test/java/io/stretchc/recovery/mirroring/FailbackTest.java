@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
-import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
-import static io.stretchc.recovery.mirroring.ModelSites.STREAMS;
-import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.SETTINGS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.STREAMS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +13,9 @@ import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.mirroring.stages.Coordinator;
+import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;

@@ -2,23 +2,23 @@ package io.stretchc.recovery.mirroring;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.mirroring.stages.Coordinator;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder;
 import java.util.ArrayList;
 import java.util.List;
 
 /** One run of {@code apply} on {@link ModelSites}, with the checks before and after its stages. */
-final class ModelApply {
-    final Coordinator coordinator;
+public final class ModelApply {
+    public final Coordinator coordinator;
     final List<String> output = new ArrayList<>();
-    private final ModelOperator operator;
 
-    ModelApply(ModelOperator operator, ModelOperator.Saved saved) {
+    public ModelApply(ModelOperator operator, ModelOperator.Saved saved) {
         this(operator, saved, saved.journal()::add);
     }
 
-    ModelApply(ModelOperator operator, ModelOperator.Saved saved, Recorder journal) {
-        this.operator = operator;
+    public ModelApply(ModelOperator operator, ModelOperator.Saved saved, Recorder journal) {
         operator.sites.applied = saved.topology();
         this.coordinator = new Coordinator(
                 new Coordinator.Setup(
@@ -28,8 +28,8 @@ final class ModelApply {
 
     /** Returns the violations that the verification has found. */
     @CanIgnoreReturnValue
-    List<String> run() throws StretchcException {
-        coordinator.checkApproval(new ModelSitePlanner(operator.sites, operator.topology()));
+    public List<String> run() throws StretchcException {
+        coordinator.checkApproval();
         try {
             coordinator.run(null);
         } catch (Recorder.RecorderFault e) {

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.observe.QueryFault;
@@ -11,6 +11,10 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.mirroring.planning.MirroredPlanner;
+import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.mirroring.stages.Coordinator;
+import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StepId;
 import java.util.List;
@@ -23,27 +27,27 @@ import java.util.function.Predicate;
 
 /** Edits a topology, and runs {@code plan} and {@code apply} on {@link ModelSites}. */
 public final class ModelOperator {
-    static final String ORDERS_ENTRY =
+    public static final String ORDERS_ENTRY =
             "{ name: ORDERS, account: APP, subjects: [\"orders.>\"], consumers: [{ name: billing }] }";
-    static final String SETTINGS_ENTRY = "{ kv: SETTINGS, account: OPS }";
-    static final String JOBS_ENTRY =
+    public static final String SETTINGS_ENTRY = "{ kv: SETTINGS, account: OPS }";
+    public static final String JOBS_ENTRY =
             "{ name: JOBS, account: APP, subjects: [\"jobs.>\"], retention: workqueue, mirroring: false }";
-    static final List<String> ENTRIES = List.of(ORDERS_ENTRY, SETTINGS_ENTRY, JOBS_ENTRY);
+    public static final List<String> ENTRIES = List.of(ORDERS_ENTRY, SETTINGS_ENTRY, JOBS_ENTRY);
     private static final Map<List<Object>, MirroredTopology> TOPOLOGIES = new ConcurrentHashMap<>();
     private static final int MAX_PLANS = 4;
 
-    final ModelSites sites;
-    SiteName primary = EAST;
-    List<String> entries = ENTRIES;
-    List<String> warnings = List.of();
+    public final ModelSites sites;
+    public SiteName primary = EAST;
+    public List<String> entries = ENTRIES;
+    public List<String> warnings = List.of();
 
     /** A plan, with the topology and the journal that {@code apply} keeps beside it. */
-    record Saved(MirroredPlan plan, MirroredTopology topology, Progress journal) {
-        Saved withoutJournal() {
+    public record Saved(MirroredPlan plan, MirroredTopology topology, Progress journal) {
+        public Saved withoutJournal() {
             return new Saved(plan, topology, new Progress());
         }
 
-        Saved withStages(List<Stage> stages) {
+        public Saved withStages(List<Stage> stages) {
             var edited = new MirroredPlan(
                     plan.operation(),
                     plan.cluster(),
@@ -56,13 +60,13 @@ public final class ModelOperator {
             return new Saved(edited, topology, journal);
         }
 
-        Saved without(Stage.Kind kind) {
+        public Saved without(Stage.Kind kind) {
             return withStages(
                     plan.stages().stream().filter(stage -> stage.kind() != kind).toList());
         }
     }
 
-    ModelOperator() {
+    public ModelOperator() {
         this(new ModelSites(topologyOf(EAST, ENTRIES)));
     }
 
@@ -71,14 +75,14 @@ public final class ModelOperator {
     }
 
     /** Returns an operator with the same file, and other sites. */
-    ModelOperator on(ModelSites others) {
+    public ModelOperator on(ModelSites others) {
         var copy = new ModelOperator(others);
         copy.primary = primary;
         copy.entries = entries;
         return copy;
     }
 
-    ModelOperator copy() {
+    public ModelOperator copy() {
         return on(new ModelSites(sites));
     }
 
@@ -107,15 +111,15 @@ public final class ModelOperator {
                         .orElseThrow());
     }
 
-    MirroredTopology topology() {
+    public MirroredTopology topology() {
         return topologyOf(primary, entries);
     }
 
-    void changePrimary() {
+    public void changePrimary() {
         primary = topology().otherSite(primary);
     }
 
-    MirroredPlanner.Input input(List<SiteName> observed) throws QueryFault {
+    public MirroredPlanner.Input input(List<SiteName> observed) throws QueryFault {
         return new MirroredPlanner.Input(
                 topology(),
                 ModelSitePlanner.SOURCE,
@@ -125,30 +129,30 @@ public final class ModelOperator {
                 sites);
     }
 
-    MirroredPlanResult tryPlan() throws QueryFault {
+    public MirroredPlanResult tryPlan() throws QueryFault {
         return MirroredPlanner.planNext(input(topology().sites()));
     }
 
-    MirroredPlanResult tryPlanWithout(SiteName lost) throws ApplyFailure, QueryFault {
+    public MirroredPlanResult tryPlanWithout(SiteName lost) throws ApplyFailure, QueryFault {
         return MirroredPlanner.planWithout(lost, input(List.of(topology().otherSite(lost))));
     }
 
-    Saved plan() throws QueryFault {
+    public Saved plan() throws QueryFault {
         return save(tryPlan());
     }
 
-    Saved planWithout(SiteName lost) throws ApplyFailure, QueryFault {
+    public Saved planWithout(SiteName lost) throws ApplyFailure, QueryFault {
         return save(tryPlanWithout(lost));
     }
 
-    Saved save(MirroredPlanResult result) {
+    public Saved save(MirroredPlanResult result) {
         if (result instanceof MirroredPlanResult.Planned planned) {
             return new Saved(planned.plan(), topology(), new Progress());
         }
         throw new AssertionError(result);
     }
 
-    void apply(Saved saved) throws StretchcException {
+    public void apply(Saved saved) throws StretchcException {
         sites.applied = saved.topology();
         var coordinator = new Coordinator(
                 new Coordinator.Setup(saved.plan(), saved.topology(), sites, saved.journal()::add, sites, line -> {}),
@@ -158,12 +162,12 @@ public final class ModelOperator {
     }
 
     /** Applies a plan, and kills the run after a step. Returns whether it got that far. */
-    boolean interrupt(Saved saved, int steps) throws StretchcException {
+    public boolean interrupt(Saved saved, int steps) throws StretchcException {
         var count = new AtomicInteger();
         return interrupt(saved, step -> count.incrementAndGet() == steps);
     }
 
-    boolean interrupt(Saved saved, Predicate<String> isLast) throws StretchcException {
+    public boolean interrupt(Saved saved, Predicate<String> isLast) throws StretchcException {
         ModelSites.StepHook previous = sites.hook;
         sites.hook = step -> {
             previous.after(step);
@@ -182,7 +186,7 @@ public final class ModelOperator {
     }
 
     /** Plans and applies until nothing is left. */
-    void settle() throws StretchcException {
+    public void settle() throws StretchcException {
         for (int i = 0; i < MAX_PLANS; i++) {
             Saved next = plan();
             if (next.plan().isEmpty()) {
@@ -194,7 +198,7 @@ public final class ModelOperator {
     }
 
     /** Runs {@code checkpoint}. */
-    void saveCheckpoint() throws StretchcException {
+    public void saveCheckpoint() throws StretchcException {
         SiteRoles roles = roles();
         var stage = new Stage(
                 new StepId("checkpoint"),
@@ -213,17 +217,17 @@ public final class ModelOperator {
         apply(new Saved(plan, topology(), new Progress()));
     }
 
-    SiteRoles roles() throws QueryFault {
+    public SiteRoles roles() throws QueryFault {
         return sites.observe(topology().sites()).roles().orElseThrow();
     }
 
     /** Settles the sites, and checks all guarantees. */
-    void settleAndCheck() throws StretchcException {
+    public void settleAndCheck() throws StretchcException {
         settle();
         sites.rules().checkSettled(primary);
     }
 
-    void removeLeaderOfConsumer(SiteName site) {
+    public void removeLeaderOfConsumer(SiteName site) {
         sites.get(site, ORDERS)
                 .consumers
                 .replaceAll((name, consumer) -> new SiteConsumer(name, consumer.config(), OptionalLong.empty()));

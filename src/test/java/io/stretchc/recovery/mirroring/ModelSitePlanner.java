@@ -9,6 +9,8 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.mirroring.simulate.SimulatedStream;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
@@ -32,8 +34,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Plans the start of a model site, and the changes of its streams, as the ordinary planner would. */
-record ModelSitePlanner(ModelSites sites, MirroredTopology topology) implements SitePlanner {
-    static final Plan.Source SOURCE = new Plan.Source("shop.yaml", "");
+public record ModelSitePlanner(ModelSites sites, MirroredTopology topology) implements SitePlanner {
+    public static final Plan.Source SOURCE = new Plan.Source("shop.yaml", "");
 
     @Override
     public Downtime inspect(SiteName site) {
@@ -92,7 +94,7 @@ record ModelSitePlanner(ModelSites sites, MirroredTopology topology) implements 
                 planOf(site, List.of(new HostAction.FenceServers(servers, HostAction.FenceServers.Cause.PROMOTION))));
     }
 
-    Plan planOf(SiteName site, List<? extends Action> actions) {
+    public Plan planOf(SiteName site, List<? extends Action> actions) {
         List<Step> steps = IntStream.range(0, actions.size())
                 .mapToObj(i -> new Step(
                         new StepId("step-" + (i + 1)),

@@ -1,13 +1,16 @@
 package io.stretchc.recovery.mirroring;
 
-import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.STREAMS;
-import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.STREAMS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.SiteState;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
-import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
-import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
-import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.JOBS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.SETTINGS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
-import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
-import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +15,9 @@ import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.mirroring.simulate.SimulatedStream;
+import io.stretchc.recovery.mirroring.state.SiteConsumer;
+import io.stretchc.recovery.mirroring.status.UnsupportedStreams;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

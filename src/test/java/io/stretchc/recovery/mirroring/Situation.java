@@ -1,10 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
-import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.recovery.mirroring.simulate.ModelSites;
 import java.util.List;
 
 /** The states in which each kind of plan is created. */
@@ -20,7 +21,7 @@ public enum Situation {
     FAILBACK_AND_SWITCHOVER;
 
     /** Returns sites that run, with messages that the mirrors have, and consumers that are ahead of their copies. */
-    static ModelOperator deployed() throws StretchcException {
+    public static ModelOperator deployed() throws StretchcException {
         var operator = new ModelOperator();
         operator.settle();
         for (int i = 0; i < 3; i++) {
@@ -38,15 +39,15 @@ public enum Situation {
         return plan(arrange()).plan();
     }
 
-    boolean isFailover() {
+    public boolean isFailover() {
         return this == FAILOVER || this == FAILOVER_WITH_FENCING;
     }
 
-    ModelOperator.Saved plan(ModelOperator operator) throws StretchcException {
+    public ModelOperator.Saved plan(ModelOperator operator) throws StretchcException {
         return isFailover() ? operator.planWithout(EAST) : operator.plan();
     }
 
-    ModelOperator arrange() throws StretchcException {
+    public ModelOperator arrange() throws StretchcException {
         ModelOperator operator = this == DEPLOYMENT ? new ModelOperator() : deployed();
         switch (this) {
             case DEPLOYMENT -> {}

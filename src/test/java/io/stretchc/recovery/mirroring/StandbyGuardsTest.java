@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
-import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
-import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
-import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.JOBS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.SETTINGS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
@@ -14,6 +14,8 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.status.MirroringProblem;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;

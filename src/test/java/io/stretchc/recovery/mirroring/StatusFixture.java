@@ -17,6 +17,16 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.mirroring.state.Checkpoint;
+import io.stretchc.recovery.mirroring.state.Fork;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.SiteConsumer;
+import io.stretchc.recovery.mirroring.state.SiteState;
+import io.stretchc.recovery.mirroring.state.SiteStream;
+import io.stretchc.recovery.mirroring.state.StreamHistory;
+import io.stretchc.recovery.mirroring.status.MirroredStatus;
+import io.stretchc.recovery.mirroring.status.MirroringAssessment;
+import io.stretchc.recovery.mirroring.status.MirroringStatus;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.status.MetricsMirroredStatus;
 import java.time.Instant;
@@ -40,9 +50,9 @@ import java.util.stream.Stream;
 public final class StatusFixture implements StreamHistory {
     public static final SiteName EAST = new SiteName("east");
     public static final SiteName WEST = new SiteName("west");
-    static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-    static final StreamId ORDERS = new StreamId("APP", "ORDERS");
-    static final StreamId JOBS = new StreamId("APP", "JOBS");
+    public static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    public static final StreamId ORDERS = new StreamId("APP", "ORDERS");
+    public static final StreamId JOBS = new StreamId("APP", "JOBS");
 
     static final StreamId GUARD = new StreamId("APP", "stretchc_guard_west");
 
@@ -67,29 +77,29 @@ public final class StatusFixture implements StreamHistory {
     private final SortedMap<SiteName, SortedMap<StreamId, Stored>> sites = new TreeMap<>();
     private final Set<SiteName> unreachable = new TreeSet<>();
     private SiteName declaredPrimary = EAST;
-    Optional<Checkpoint> checkpoint = Optional.of(new Checkpoint(0, NOW.minusSeconds(8), new TreeMap<>()));
-    boolean rejectsRequests;
-    int messageRequests;
+    public Optional<Checkpoint> checkpoint = Optional.of(new Checkpoint(0, NOW.minusSeconds(8), new TreeMap<>()));
+    public boolean rejectsRequests;
+    public int messageRequests;
 
     /** A stream in one site. */
-    static final class Stored {
-        final ObjectNode config = JsonNodeFactory.instance.objectNode();
-        final NavigableMap<Long, Instant> messages = new TreeMap<>();
-        final List<SiteConsumer> consumers = new ArrayList<>();
-        boolean hasContact;
-        boolean hasLeader = true;
+    public static final class Stored {
+        public final ObjectNode config = JsonNodeFactory.instance.objectNode();
+        public final NavigableMap<Long, Instant> messages = new TreeMap<>();
+        public final List<SiteConsumer> consumers = new ArrayList<>();
+        public boolean hasContact;
+        public boolean hasLeader = true;
 
         /** Appends a message for each age, in seconds. */
-        void append(long... ages) {
+        public void append(long... ages) {
             LongStream.of(ages).forEach(age -> messages.put(lastSequence() + 1, NOW.minusSeconds(age)));
         }
 
-        void listenOn(String subject) {
+        public void listenOn(String subject) {
             config.remove("mirror");
             config.putArray("subjects").add(subject);
         }
 
-        void addConsumer(String name, String config) {
+        public void addConsumer(String name, String config) {
             consumers.add(new SiteConsumer(name, config, OptionalLong.of(0)));
         }
 
@@ -135,7 +145,7 @@ public final class StatusFixture implements StreamHistory {
     }
 
     /** Returns the sites after a failover to west. Site east is back, with its streams as they were. */
-    static StatusFixture failedOver() {
+    public static StatusFixture failedOver() {
         StatusFixture fixture = healthy();
         fixture.recordRoles(WEST, SiteRoles.initial(EAST).afterFailoverTo(WEST));
         fixture.streamsOf(WEST).remove(GUARD);
@@ -163,7 +173,7 @@ public final class StatusFixture implements StreamHistory {
         return this;
     }
 
-    void recordRoles(SiteName site, SiteRoles roles) {
+    public void recordRoles(SiteName site, SiteRoles roles) {
         StreamSpec bucket = topology().controlBuckets(site, roles).get(0);
         stream(site, StreamId.of(bucket))
                 .config
@@ -171,28 +181,28 @@ public final class StatusFixture implements StreamHistory {
     }
 
     /** Returns a stream, which is created if the site lacks it. */
-    Stored stream(SiteName site, StreamId id) {
+    public Stored stream(SiteName site, StreamId id) {
         return streamsOf(site).computeIfAbsent(id, unused -> new Stored());
     }
 
-    SortedMap<StreamId, Stored> streamsOf(SiteName site) {
+    public SortedMap<StreamId, Stored> streamsOf(SiteName site) {
         return sites.computeIfAbsent(site, unused -> new TreeMap<>());
     }
 
-    Stored origin() {
+    public Stored origin() {
         return stream(EAST, ORDERS);
     }
 
-    Stored mirror() {
+    public Stored mirror() {
         return stream(WEST, ORDERS);
     }
 
-    MirroredTopology topology() {
+    public MirroredTopology topology() {
         return MirroredTopology.of(Topologies.read(TOPOLOGY.formatted(declaredPrimary)))
                 .orElseThrow();
     }
 
-    MirroredState state() {
+    public MirroredState state() {
         var observed = new TreeMap<SiteName, SiteState>();
         var failures = new TreeMap<SiteName, String>();
         sites.forEach((site, streams) -> {

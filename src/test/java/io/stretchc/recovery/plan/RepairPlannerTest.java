@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.status.StreamStatus;
+import io.stretchc.cluster.status.report.StreamStatus;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.status.ConfigComparison;
-import io.stretchc.cluster.status.Expectation;
+import io.stretchc.cluster.status.checks.CheckContext;
+import io.stretchc.cluster.status.checks.ConfigComparison;
+import io.stretchc.cluster.status.checks.Expectation;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;

@@ -23,7 +23,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.risk.GuardedActions;
 import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
-import io.stretchc.recovery.run.SuccessorPlanner;
+import io.stretchc.recovery.run.resume.SuccessorPlanner;
 import io.stretchc.recovery.simulate.ActionEffects;
 import io.stretchc.recovery.simulate.SnapshotProjection;
 import io.stretchc.recovery.simulate.World;

@@ -6,6 +6,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Tenants;
+import io.stretchc.recovery.run.resume.ReplanningEngine;
+import io.stretchc.recovery.run.resume.SuccessorPlanner;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;

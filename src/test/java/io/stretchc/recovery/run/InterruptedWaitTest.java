@@ -12,6 +12,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
+import io.stretchc.recovery.run.resume.ReplanningEngine;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Instant;

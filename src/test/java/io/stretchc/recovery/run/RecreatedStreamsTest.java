@@ -8,6 +8,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanAccount;
+import io.stretchc.recovery.run.resume.ReplanningEngine;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.StreamId;

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Optional;
 
 /** A run that awaits the moved stream {@code foo}, whose consumer {@code session} has come back after its deletion. */
-final class ReturnedConsumerRun {
-    static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
+public final class ReturnedConsumerRun {
+    public static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
 
-    final SimulatedRun run = SimulatedRun.of("recover", "2.10.27");
+    public final SimulatedRun run = SimulatedRun.of("recover", "2.10.27");
 
     /** The time of creation that the leader of the consumer reports. The snapshots have that of the deleted one. */
-    Instant createdAtLeader = CREATED;
+    public Instant createdAtLeader = CREATED;
 
-    int waitingPulls;
-    int rejectedDeletions;
-    int deletionRequests;
+    public int waitingPulls;
+    public int rejectedDeletions;
+    public int deletionRequests;
     boolean isDeleted;
 
-    ReturnedConsumerRun() throws Exception {
+    public ReturnedConsumerRun() throws Exception {
         run.runUntil("move-APP-foo");
         hearDeletion(/* isFollowed= */ true);
         run.cluster().intercept = (subject, payload) -> switch (subject) {
@@ -34,7 +34,7 @@ final class ReturnedConsumerRun {
                 snapshot -> isDeleted ? snapshot : StuckClusters.withFoo(snapshot, ReturnedConsumerRun::withConsumer);
     }
 
-    void hearDeletion(boolean isFollowed) {
+    public void hearDeletion(boolean isFollowed) {
         run.cluster().consumerDeletions.clear();
         run.cluster().consumerDeletions.add(new ConsumerDeletion("APP", "foo", "session", CREATED, isFollowed));
     }

@@ -55,25 +55,25 @@ public final class SimulatedCluster implements Cluster, Clock {
     public final List<Entry> journal = new ArrayList<>();
     public final Driver driver;
     final Timeline timeline = new Timeline();
-    final SimulatedServers servers;
+    public final SimulatedServers servers;
 
     Network network = Network.PERFECT;
 
     /** Runs at each kill point that the run survives. */
-    Runnable atKillPoint = () -> {};
+    public Runnable atKillPoint = () -> {};
 
     /** Runs before each snapshot. */
-    Runnable backgroundActivity;
+    public Runnable backgroundActivity;
 
     /** Alters each snapshot, to show states that the simulator does not model. */
-    UnaryOperator<ClusterSnapshot> snapshotFilter = seen -> seen;
+    public UnaryOperator<ClusterSnapshot> snapshotFilter = seen -> seen;
 
-    Runnable beforeCall = () -> {};
+    public Runnable beforeCall = () -> {};
     /** Responds to a request, given its subject and payload, in place of the model; empty leaves it to the model. */
     BiFunction<String, String, Optional<String>> intercept = (subject, payload) -> Optional.empty();
 
     /** The number of entries that the meta leader has yet to apply. */
-    long metaBacklog;
+    public long metaBacklog;
 
     /** Further streams of {@code APP} that have no replica, and that only a meta leader lists. */
     List<String> streamsWithoutReplica = List.of();
@@ -89,10 +89,10 @@ public final class SimulatedCluster implements Cluster, Clock {
     String suspendedBefore = "";
 
     /** The messages of the streams; null if they are not simulated. */
-    StreamContents.@Nullable Provider contents;
+    public StreamContents.@Nullable Provider contents;
 
     /** What the client port of every server does. */
-    Logins logins = Logins.UNKNOWN;
+    public Logins logins = Logins.UNKNOWN;
 
     boolean listingFails;
     /** How often the engine has listed the streams without a replica. */
@@ -107,7 +107,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     String reloadFault;
 
     /** The number of restarts that were not interrupted while the server was down. */
-    int completedRestarts;
+    public int completedRestarts;
 
     /** The deletions by clients that the run has heard. */
     final List<ConsumerDeletion> consumerDeletions = new ArrayList<>();
@@ -143,7 +143,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     // Kill points
 
     /** Thrown from the kill point on. */
-    static final class KilledException extends RuntimeException {
+    public static final class KilledException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         KilledException() {
@@ -152,7 +152,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** Kills the next run at the given kill point. */
-    void killAt(int point) {
+    public void killAt(int point) {
         isKilled = false;
         points = 0;
         distinctPoints.clear();
@@ -192,17 +192,17 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     // State, and changes outside the plan
 
-    World world() {
+    public World world() {
         return servers.world();
     }
 
     /** See {@link SimulatedServers#harm}. */
-    Set<String> harm() {
+    public Set<String> harm() {
         return servers.harm();
     }
 
     /** All calls, in their order. */
-    List<String> calls() {
+    public List<String> calls() {
         return calls;
     }
 
@@ -212,7 +212,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** Starts or kills a server. Unlike after {@link SimulatedServers#crash}, no Raft group has noticed that yet. */
-    void setServerState(String server, Node.State state) {
+    public void setServerState(String server, Node.State state) {
         servers.set(WorldChanges.withState(world(), servers.node(new ServerName(server)), state));
     }
 
@@ -228,7 +228,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** Stops a server permanently and removes it. */
-    void removeExternally(String server) {
+    public void removeExternally(String server) {
         setServerState(server, Node.State.DOWN);
         var peers = new TreeSet<>(world().meta().peers());
         peers.remove(new ServerName(server));
@@ -247,12 +247,11 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** An election gives the meta group another leader. */
-    void elects(String server) {
+    public void elects(String server) {
         servers.set(WorldChanges.withMetaLeader(world(), new ServerName(server)));
     }
 
-    @Nullable
-    ServerName leader(StreamId stream) {
+    public @Nullable ServerName leader(StreamId stream) {
         return servers.stream(stream).orElseThrow().leader();
     }
 
@@ -265,12 +264,12 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** Somebody else deletes the stream. */
-    void deleteExternally(StreamId stream) {
+    public void deleteExternally(StreamId stream) {
         servers.delete(stream);
     }
 
     /** Advances the clock, and lets all elections and replication finish. */
-    void passTime(Duration duration) {
+    public void passTime(Duration duration) {
         timeline.advance(duration);
         servers.settle();
     }
@@ -304,7 +303,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     /** Returns the log of finished steps, calls, failed replies and changes of the cluster. */
-    String log() {
+    public String log() {
         return log.stream().map(Supplier::get).filter(line -> !line.isEmpty()).collect(Collectors.joining("\n"));
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The consumers of the simulated streams. Each has a Raft group of its own, which follows the peers of its stream a
  * moment later, and elects a leader a moment after that.
  */
-final class SimulatedConsumers {
+public final class SimulatedConsumers {
     /**
      * A consumer and its Raft group.
      *
@@ -29,7 +29,7 @@ final class SimulatedConsumers {
      * @param missedMove whether it was created during a move of its stream, and so does not move with it; see {@link
      *     ServerFact#NEW_CONSUMERS_BLOCK_MOVES}
      */
-    record Group(
+    public record Group(
             String name,
             boolean durable,
             int replicas,
@@ -65,11 +65,11 @@ final class SimulatedConsumers {
         return Optional.ofNullable(byName(stream).get(name));
     }
 
-    void put(StreamId stream, Group consumer) {
+    public void put(StreamId stream, Group consumer) {
         groups.computeIfAbsent(stream, id -> new TreeMap<>()).put(consumer.name(), consumer);
     }
 
-    void delete(StreamId stream, String name) {
+    public void delete(StreamId stream, String name) {
         byName(stream).remove(name);
     }
 

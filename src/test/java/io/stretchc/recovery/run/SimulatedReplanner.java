@@ -1,12 +1,13 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.UnsettledGroups;
+import io.stretchc.cluster.observe.probe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.run.resume.Replanner;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -14,11 +15,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Observes a simulated cluster as {@code plan} does, and uses the options with which its scenario was planned. */
-final class SimulatedReplanner implements Replanner {
+public final class SimulatedReplanner implements Replanner {
     private final SimulatedRun run;
     private boolean isObserving;
 
-    SimulatedReplanner(SimulatedRun run) {
+    public SimulatedReplanner(SimulatedRun run) {
         this.run = run;
     }
 

@@ -15,6 +15,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.resume.ObservedProgress;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,42 +24,41 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a plan with the engine to the simulated cluster that it was created for, in one run or several. */
-final class SimulatedRun {
+public final class SimulatedRun {
     private final PlannedScenario scenario;
     private final SimulatedCluster cluster;
     Consent.Copies copies = Consent.Copies.MADE;
-    int moves = 32;
-    int recoveringGroups;
-    long movingBytes = Long.MAX_VALUE;
+    public int moves = 32;
+    public int recoveringGroups;
+    public long movingBytes = Long.MAX_VALUE;
 
     /** Whether servers report digests that prove their configurations. */
-    boolean confirmsConfigurations = true;
+    public boolean confirmsConfigurations = true;
 
     /** The violations that the final verification reports; null to verify the cluster as {@code apply} does. */
-    @Nullable
-    List<String> reportedViolations;
+    public @Nullable List<String> reportedViolations;
 
-    final List<String> printedLines = new ArrayList<>();
+    public final List<String> printedLines = new ArrayList<>();
 
     final List<String> waitMessages = new ArrayList<>();
 
     Recorder recorder;
 
-    SimulatedRun(PlannedScenario scenario) {
+    public SimulatedRun(PlannedScenario scenario) {
         this.scenario = scenario;
         this.cluster = new SimulatedCluster(scenario.start());
         this.recorder = cluster::record;
     }
 
-    static SimulatedRun of(String word, String version) {
+    public static SimulatedRun of(String word, String version) {
         return new SimulatedRun(PlannedScenario.of(word, version));
     }
 
-    PlannedScenario scenario() {
+    public PlannedScenario scenario() {
         return scenario;
     }
 
-    SimulatedCluster cluster() {
+    public SimulatedCluster cluster() {
         return cluster;
     }
 
@@ -73,7 +73,7 @@ final class SimulatedRun {
     }
 
     /** Replaces the journal by what a fresh runner reconstructs from the cluster. */
-    void loseJournal() throws QueryFault {
+    public void loseJournal() throws QueryFault {
         cluster.killAt(Integer.MAX_VALUE);
         cluster.journal.clear();
         cluster.journal.addAll(ObservedProgress.reconstruct(
@@ -100,7 +100,7 @@ final class SimulatedRun {
     }
 
     /** Resumes the plan from the journal, runs it to its end, and lets the cluster settle. */
-    void runToEnd() throws ApplyFailure, RecorderFault {
+    public void runToEnd() throws ApplyFailure, RecorderFault {
         cluster.killAt(Integer.MAX_VALUE);
         apply();
         cluster.passTime(Duration.ofMinutes(10));
@@ -113,7 +113,7 @@ final class SimulatedRun {
     }
 
     /** Resumes the plan from the journal, and pauses after the given step. */
-    void runUntil(String step) throws ApplyFailure, RecorderFault {
+    public void runUntil(String step) throws ApplyFailure, RecorderFault {
         var last = new StepId(step);
         assertThat(apply(last)).isEqualTo(new Engine.End.Paused(last));
     }
@@ -122,12 +122,12 @@ final class SimulatedRun {
         return new Engine(setup(), Progress.of(cluster.journal), Runnable::run).run(last);
     }
 
-    Engine.Setup setup() {
+    public Engine.Setup setup() {
         return setup(scenario.plan());
     }
 
     /** Returns the setup for any plan of the scenario. */
-    Engine.Setup setup(Plan plan) {
+    public Engine.Setup setup(Plan plan) {
         return new Engine.Setup(
                 plan,
                 scenario.topology(),
@@ -185,7 +185,7 @@ final class SimulatedRun {
     }
 
     /** The steps that are done, in the order in which they ended. */
-    List<String> doneSteps() {
+    public List<String> doneSteps() {
         return cluster.journal.stream()
                 .filter(e -> e instanceof Entry.Done)
                 .map(e -> ((Entry.Done) e).step().text())
@@ -193,7 +193,7 @@ final class SimulatedRun {
     }
 
     /** The violations that the finished run reported. */
-    List<String> violations() {
+    public List<String> violations() {
         return Progress.of(cluster.journal).finished().orElseThrow().broken();
     }
 

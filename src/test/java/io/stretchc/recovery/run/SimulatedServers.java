@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * The state of the simulated servers, and what they do by themselves. It is a {@link World} of the simulator that proves
  * plans, together with what that lacks: consumers, stream configurations, crashes, and clients that publish.
  */
-final class SimulatedServers {
+public final class SimulatedServers {
     /** Clients stop publishing at this sequence, so that the final states of different runs can be compared. */
     static final long LAST_WRITTEN_SEQUENCE = 9;
 
@@ -55,7 +55,7 @@ final class SimulatedServers {
     /** The meta leader reports a server that was killed as offline after up to four minutes. */
     private static final Duration OFFLINE_DETECTION_TIME = Duration.ofMinutes(4);
 
-    final SimulatedConsumers consumers = new SimulatedConsumers();
+    public final SimulatedConsumers consumers = new SimulatedConsumers();
     final StreamConfigs configs = new StreamConfigs();
     /** What {@code apply} has done that needs an approval, in its order. */
     final List<Effect> effects = new ArrayList<>();
@@ -112,7 +112,7 @@ final class SimulatedServers {
         return world;
     }
 
-    Optional<StreamGroup> stream(StreamId id) {
+    public Optional<StreamGroup> stream(StreamId id) {
         return Optional.ofNullable(world.streams().get(id));
     }
 
@@ -171,7 +171,7 @@ final class SimulatedServers {
         return survivors;
     }
 
-    void crash(ServerName server) {
+    public void crash(ServerName server) {
         interrupted.add(server);
         emptied.remove(server);
         set(WorldChanges.crashed(world, node(server)));
@@ -288,7 +288,7 @@ final class SimulatedServers {
     }
 
     /** Adds a stream that an application has created and written to. */
-    void add(StreamGroup stream) {
+    public void add(StreamGroup stream) {
         acknowledged.put(stream.id(), highestSequence(stream, world.reachableServers()));
         set(WorldChanges.with(world, stream));
     }
@@ -367,7 +367,7 @@ final class SimulatedServers {
     }
 
     /** Completes one election or one replication, and lets clients publish to every stream that has a leader. */
-    void advance() {
+    public void advance() {
         if (!world.meta().loweredQuorums().isEmpty() && timeline.nanos() - rescueNanos >= RESCUE_DURATION.toNanos()) {
             apply(new AwaitNaturalQuorum());
         }

@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** For each repair, a simulated run whose cluster is stuck until that repair has been made. */
-final class StuckClusters {
+public final class StuckClusters {
     private static final StreamId FOO = new StreamId("APP", "foo");
     private static final String SUCCESS = "{}";
 
@@ -37,9 +37,9 @@ final class StuckClusters {
      *
      * @param isRepaired whether the part of the cluster that the simulator does not model is healthy again
      */
-    record Stuck(SimulatedRun run, BooleanSupplier isRepaired) {}
+    public record Stuck(SimulatedRun run, BooleanSupplier isRepaired) {}
 
-    static Stuck needing(String kind) throws Exception {
+    public static Stuck needing(String kind) throws Exception {
         return switch (kind) {
             case "restart_server" -> arbiterThatBringsNoLeader();
             case "replace_stalled_leader" -> stalledReplicaDuringUpgrade();
@@ -119,7 +119,7 @@ final class StuckClusters {
         return new Stuck(run, hasNewLeader);
     }
 
-    static SimulatedRun runAwaitingFoo() throws Exception {
+    public static SimulatedRun runAwaitingFoo() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
         run.runUntil("move-APP-foo");
         return run;
@@ -263,7 +263,7 @@ final class StuckClusters {
     }
 
     /** Returns the snapshot with another state of the stream {@code foo}. */
-    static ClusterSnapshot withFoo(ClusterSnapshot snapshot, UnaryOperator<StreamState> change) {
+    public static ClusterSnapshot withFoo(ClusterSnapshot snapshot, UnaryOperator<StreamState> change) {
         List<StreamState> streams = snapshot.streams().stream()
                 .map(stream -> StreamId.of(stream).equals(FOO) ? change.apply(stream) : stream)
                 .toList();

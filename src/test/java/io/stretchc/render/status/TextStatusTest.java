@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.status.ClusterStatus;
-import io.stretchc.cluster.status.Health;
-import io.stretchc.cluster.status.StatusReader;
+import io.stretchc.cluster.status.assessment.StatusReader;
+import io.stretchc.cluster.status.report.ClusterStatus;
+import io.stretchc.cluster.status.report.Health;
 import io.stretchc.render.Screen;
 import java.util.List;
 import org.junit.jupiter.api.Test;

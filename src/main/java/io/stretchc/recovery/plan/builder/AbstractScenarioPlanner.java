@@ -5,8 +5,8 @@ import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.cluster.status.LoadFailures;
-import io.stretchc.cluster.status.SpreadUrgency;
+import io.stretchc.cluster.status.checks.LoadFailures;
+import io.stretchc.cluster.status.placement.SpreadUrgency;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;

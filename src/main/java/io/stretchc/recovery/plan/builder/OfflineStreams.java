@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ConnectedStream;
-import io.stretchc.cluster.status.OfflineClusters;
+import io.stretchc.cluster.status.membership.OfflineClusters;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ReplicaDamage;
-import io.stretchc.cluster.status.SiteQuorums;
+import io.stretchc.cluster.status.placement.SiteQuorums;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;

@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.ConnectedClusterAdvice;
+import io.stretchc.cluster.status.membership.ConnectedClusterAdvice;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;

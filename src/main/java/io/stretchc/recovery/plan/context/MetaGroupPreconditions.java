@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.cluster.status.ConnectedClusterAdvice;
+import io.stretchc.cluster.status.membership.ConnectedClusterAdvice;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.cluster.status.SiteQuorums;
+import io.stretchc.cluster.status.placement.SiteQuorums;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan.converge;
 
 import io.stretchc.cluster.snapshot.ConnectedStream;
-import io.stretchc.cluster.status.ConnectedClusterAdvice;
-import io.stretchc.cluster.status.ConnectedClusters;
+import io.stretchc.cluster.status.membership.ConnectedClusterAdvice;
+import io.stretchc.cluster.status.membership.ConnectedClusters;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;

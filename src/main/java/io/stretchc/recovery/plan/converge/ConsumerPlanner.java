@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan.converge;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.status.LoadFailures;
+import io.stretchc.cluster.status.checks.LoadFailures;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;

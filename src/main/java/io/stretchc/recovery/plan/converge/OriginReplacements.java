@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan.converge;
 
 import io.stretchc.cluster.snapshot.ConnectedStream;
-import io.stretchc.cluster.status.OfflineClusters;
+import io.stretchc.cluster.status.membership.OfflineClusters;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.plan.diagnosis;
 
 import io.stretchc.cluster.status.DisplayedArgument;
-import io.stretchc.cluster.status.OfflineClusters;
-import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.ServerPhrase;
+import io.stretchc.cluster.status.membership.OfflineClusters;
+import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;

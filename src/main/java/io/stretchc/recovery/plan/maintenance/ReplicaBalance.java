@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.cluster.status.SiteQuorums;
+import io.stretchc.cluster.status.placement.SiteQuorums;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;

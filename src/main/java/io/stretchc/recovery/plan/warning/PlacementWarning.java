@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.warning;
 
-import io.stretchc.cluster.status.DeclaredStreamIndex;
+import io.stretchc.cluster.status.placement.DeclaredStreamIndex;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;

@@ -3,12 +3,12 @@ package io.stretchc.recovery.plan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.CheckContext;
-import io.stretchc.cluster.status.ConfigComparison;
-import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.Instruction;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Verdict;
+import io.stretchc.cluster.status.checks.CheckContext;
+import io.stretchc.cluster.status.checks.ConfigComparison;
+import io.stretchc.cluster.status.checks.HealthChecks;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.status.RunningStandbys;
+import io.stretchc.cluster.status.membership.RunningStandbys;
 import io.stretchc.compiler.check.DerivedStandbys;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerHealth;
-import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.status.ConfigComparison;
-import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.ProblemKind;
+import io.stretchc.cluster.status.checks.CheckContext;
+import io.stretchc.cluster.status.checks.ConfigComparison;
+import io.stretchc.cluster.status.checks.HealthChecks;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;

@@ -1,0 +1,103 @@
+package io.stretchc.recovery.mirroring.stages;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.mirroring.StageContext;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.ReplicaAgreement;
+import io.stretchc.recovery.mirroring.state.StreamHistory;
+import io.stretchc.recovery.mirroring.sync.Deletions;
+import io.stretchc.recovery.mirroring.sync.LossRecord;
+import io.stretchc.recovery.mirroring.sync.PossibleLosses;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies the plan of a site so that its restarts turn few deletions into {@link PossibleLosses}. No checkpoint runs meanwhile.
+ * But the plan restarts one replica at a time and compares it with the others, so those that end complete have lost nothing.
+ */
+record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage stage) {
+    void apply(StageRun run) throws ApplyFailure, QueryFault, RecorderFault {
+        if (!restartsServers()) {
+            applyPlan();
+            return;
+        }
+        MirroredState before = run.observe();
+        copyDeletions(before);
+        List<StreamId> intact = findIntact(before);
+        applyPlan();
+        MirroredState after = run.observe();
+        history()
+                .queryEach(intact.stream().filter(id -> isReplicated(after, id)).toList(), id -> record(after, id));
+        copyDeletions(after);
+    }
+
+    private void applyPlan() throws ApplyFailure, QueryFault, RecorderFault {
+        observations.discard();
+        setup.sites().applySitePlan(stage);
+    }
+
+    private boolean restartsServers() {
+        Plan plan = stage.plan();
+        return plan != null
+                && plan.steps().stream().anyMatch(step -> step.action().is(Trait.RESTARTS_SERVER));
+    }
+
+    /** This is the work of the checkpoints that give way to the run. The next one reports any obstacle that is left. */
+    private void copyDeletions(MirroredState state) throws ApplyFailure, QueryFault {
+        Optional<SiteRoles> roles = state.roles();
+        if (roles.isPresent()) {
+            var standby = SiteView.of(setup.topology().otherSite(roles.get().primary()), roles.get());
+            new Deletions(setup.sites(), new StageContext(setup.topology(), standby, state)).copy();
+        }
+    }
+
+    private List<StreamId> findIntact(MirroredState state) throws QueryFault {
+        List<StreamId> replicated = setup.topology().source().streams().stream()
+                .filter(StreamSpec::isMirrored)
+                .map(StreamId::of)
+                .filter(id -> isReplicated(state, id))
+                .toList();
+        return history().queryEach(replicated, id -> Optional.of(id).filter(same -> isCompared(state, id))).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** An unreadable record is no evidence, and no reason to keep the plan from running. */
+    private boolean isCompared(MirroredState state, StreamId id) {
+        try {
+            return LossRecord.findUncomparedRestart(state, stage.site(), id, history())
+                    .isEmpty();
+        } catch (QueryFault e) {
+            return false;
+        }
+    }
+
+    private boolean isReplicated(MirroredState state, StreamId id) {
+        return state.processesOf(stage.site(), id).ids().size() > 1
+                && state.find(stage.site(), id)
+                        .filter(stream -> stream.hasLeader() && stream.stored().replicas() == ReplicaAgreement.COMPLETE)
+                        .isPresent();
+    }
+
+    private StreamId record(MirroredState state, StreamId id) throws QueryFault {
+        SiteName site = stage.site();
+        LossRecord.read(history(), site, id)
+                .withCompared(site, state.processesOf(site, id))
+                .save(setup.sites().control(), site, id);
+        return id;
+    }
+
+    private StreamHistory history() {
+        return setup.sites().history();
+    }
+}

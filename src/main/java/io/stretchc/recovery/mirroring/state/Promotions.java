@@ -1,0 +1,41 @@
+package io.stretchc.recovery.mirroring.state;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Optional;
+
+/**
+ * Tells which streams of a site were promoted, and where. It reads their {@link Promotion}s, with one request for each.
+ *
+ * <p>A stream without one may have the same values in its metadata: a parked one has the epoch there, earlier versions
+ * left the fork there too, and so does an opening that cannot write to the bucket.
+ */
+public record Promotions(MirroredState state, SiteName site, StreamHistory history) {
+    /** Returns whether this very stream was promoted. One that was deleted and created again was not. */
+    public boolean wasEverPromoted(SiteStream stream) throws QueryFault {
+        return Fork.fromMetadata(stream.metadata()).isPresent()
+                || read(stream).filter(record -> isOf(stream, record)).isPresent();
+    }
+
+    /** Returns the fork of a stream that was promoted in an epoch. */
+    public Optional<Fork> findFork(long epoch, SiteStream stream) throws QueryFault {
+        Optional<Promotion> recorded = read(stream).filter(record -> record.epoch() == epoch);
+        return recorded.isPresent()
+                ? recorded.filter(record -> isOf(stream, record)).map(Promotion::fork)
+                : Fork.fromMetadata(stream.metadata()).filter(fork -> stream.wasPromotedIn(epoch));
+    }
+
+    private Optional<Promotion> read(SiteStream stream) throws QueryFault {
+        StreamId id = stream.id();
+        return history.findRecord(site, id.account(), Promotion.keyOf(id.name()))
+                .flatMap(Promotion::parse);
+    }
+
+    private boolean isOf(SiteStream stream, Promotion record) {
+        return state.site(site)
+                .flatMap(observed -> observed.identityOf(stream.id()))
+                .filter(record.identity()::isSameAs)
+                .isPresent();
+    }
+}

@@ -1,0 +1,119 @@
+package io.stretchc.recovery.mirroring.sync;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.mirroring.ControlStreams;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.ReplicaProcesses;
+import io.stretchc.recovery.mirroring.state.StreamHistory;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What the last comparison of a stream's two copies has found. It is a record in the control bucket of a site.
+ *
+ * @param compared for each site, the {@link ReplicaProcesses} that had lost no message other than the kept ones
+ * @param kept the messages that this site keeps because the other one may have lost them
+ * @param reusedSequence one under which the two copies have different messages; 0 if none is known
+ */
+public record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, long reusedSequence) {
+    private static final LossRecord EMPTY = new LossRecord(Map.of(), SequenceSet.EMPTY, 0);
+
+    /** More ranges are merged into one, which bounds the size of a record. */
+    private static final int MAX_RANGES = 100;
+
+    /** Returns the record of a stream, which is empty if the site has none. */
+    public static LossRecord read(StreamHistory history, SiteName site, StreamId stream) throws QueryFault {
+        return history.findRecord(site, stream.account(), keyOf(stream))
+                .map(LossRecord::parse)
+                .orElse(EMPTY);
+    }
+
+    /** Returns the last restart in a site, unless the leader of the stream there has been running since it was compared. */
+    public static Optional<Instant> findUncomparedRestart(
+            MirroredState state, SiteName site, StreamId stream, StreamHistory history) throws QueryFault {
+        ReplicaProcesses processes = state.processesOf(site, stream);
+        for (SiteName holder : state.sites().keySet()) {
+            if (processes.lastRestart().isEmpty()
+                    || read(history, holder, stream).covers(site, processes)) {
+                return Optional.empty();
+            }
+        }
+        return processes.lastRestart();
+    }
+
+    public void save(ControlStreams control, SiteName site, StreamId stream) throws QueryFault {
+        control.saveRecord(site, stream.account(), keyOf(stream), toJson());
+    }
+
+    private static String keyOf(StreamId stream) {
+        return "losses." + stream.name();
+    }
+
+    /** Returns whether the leader has run since the comparison. One that has lost messages can take them from its followers. */
+    boolean covers(SiteName site, ReplicaProcesses processes) {
+        return compared.getOrDefault(site, Set.of()).contains(processes.leader());
+    }
+
+    public LossRecord withCompared(SiteName site, ReplicaProcesses processes) {
+        var all = new HashMap<>(compared);
+        all.put(site, processes.ids());
+        all.values().removeIf(Set::isEmpty);
+        return new LossRecord(all, kept, reusedSequence);
+    }
+
+    LossRecord withKept(SequenceSet messages) {
+        boolean isTooLarge = messages.ranges().size() > MAX_RANGES;
+        return new LossRecord(
+                compared,
+                isTooLarge ? SequenceSet.between(messages.first(), messages.last()) : messages,
+                reusedSequence);
+    }
+
+    LossRecord withAlsoKept(SequenceSet messages) {
+        SequenceSet all = SequenceSet.between(1, Long.MAX_VALUE - 1);
+        return withKept(all.minus(all.minus(kept).minus(messages)));
+    }
+
+    LossRecord withReusedSequence(long sequence) {
+        return new LossRecord(compared, kept, sequence);
+    }
+
+    private String toJson() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode sites = json.putObject("compared");
+        new TreeMap<>(compared).forEach((site, ids) -> new TreeSet<>(ids).forEach(sites.putArray(site.text())::add));
+        ArrayNode ranges = json.putArray("kept");
+        kept.ranges().forEach(range -> ranges.addArray().add(range.first()).add(range.last()));
+        return JsonText.toLine(json.put("reused_sequence", reusedSequence));
+    }
+
+    private static LossRecord parse(String text) {
+        JsonNode json = JsonText.parseOrMissing(text);
+        var compared = new HashMap<SiteName, Set<String>>();
+        json.path("compared")
+                .properties()
+                .forEach(
+                        site -> compared.put(new SiteName(site.getKey()), Set.copyOf(JsonText.texts(site.getValue()))));
+        List<SequenceSet.Range> ranges = json.path("kept")
+                .valueStream()
+                .map(range -> new SequenceSet.Range(
+                        range.path(0).asLong(), range.path(1).asLong()))
+                .toList();
+        return new LossRecord(
+                compared, new SequenceSet(ranges), json.path("reused_sequence").asLong());
+    }
+}

@@ -1,0 +1,77 @@
+package io.stretchc.recovery.mirroring.tail;
+
+import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.SavedTail;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Which streams of the primary store what others republish. Both have saved such a message, and a replay to the first
+ * delivers it to the second too.
+ */
+public record Republishing(MirroredState state, SiteName primary) {
+    /** The tokens of a destination from its first mapping function on. A function can yield several. */
+    private static final Pattern MAPPED_TOKENS = Pattern.compile("(^|\\.)(\\$[0-9]|\\{\\{).*");
+
+    /** Returns the tails in an order in which each follows those that republish to its stream, and otherwise as given. */
+    public List<SavedTail> sortForReplay(List<SavedTail> tails) {
+        var waiting = new ArrayList<>(tails);
+        var sorted = new ArrayList<SavedTail>();
+        List<SavedTail> senders = findSenders(tails);
+        while (!waiting.isEmpty()) {
+            SavedTail next = waiting.stream()
+                    .filter(tail -> senders.stream().noneMatch(sender -> feeds(sender, tail)))
+                    .findFirst()
+                    .orElse(waiting.get(0));
+            waiting.remove(next);
+            senders.remove(next);
+            sorted.add(next);
+        }
+        return sorted;
+    }
+
+    /** Returns whether the stream of a tail republishes to that of another, or the reverse. */
+    boolean connects(SavedTail tail, List<SavedTail> tails) {
+        return tails.stream().anyMatch(other -> feeds(tail, other) || feeds(other, tail));
+    }
+
+    /** Returns one of these tails whose replay is unfinished, and would deliver messages to the stream of a tail. */
+    public Optional<SavedTail> findUnfinishedSender(SavedTail tail, List<SavedTail> others) {
+        return others.stream()
+                .filter(other -> other.state() != SavedTail.ReplayState.COMPLETE && feeds(other, tail))
+                .findFirst();
+    }
+
+    private List<SavedTail> findSenders(List<SavedTail> tails) {
+        var senders = new ArrayList<>(tails);
+        senders.removeIf(tail -> findDestination(tail.stream()).isEmpty());
+        return senders;
+    }
+
+    private boolean feeds(SavedTail sender, SavedTail receiver) {
+        if (sender.stream().equals(receiver.stream())
+                || !sender.stream().account().equals(receiver.stream().account())) {
+            return false;
+        }
+        return findDestination(sender.stream())
+                .filter(destination -> state.find(primary, receiver.stream()).stream()
+                        .flatMap(stream -> stream.form().subjects().stream())
+                        .anyMatch(subject -> Subjects.overlap(subject, destination)))
+                .isPresent();
+    }
+
+    /** Returns a pattern that covers all subjects to which a stream republishes. */
+    private Optional<String> findDestination(StreamId id) {
+        return state.find(primary, id)
+                .map(stream -> JsonText.parseOrMissing(stream.config())
+                        .at("/republish/dest")
+                        .textValue())
+                .map(destination -> MAPPED_TOKENS.matcher(destination).replaceFirst("$1>"));
+    }
+}

@@ -1,0 +1,247 @@
+package io.stretchc.recovery.mirroring.sync;
+
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.mirroring.MirroredPlanResult;
+import io.stretchc.recovery.mirroring.ModelOperator;
+import io.stretchc.recovery.mirroring.ModelSitePlanner;
+import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.ReplicaAgreement;
+import io.stretchc.recovery.mirroring.state.SavedTail;
+import io.stretchc.recovery.mirroring.status.MirroringAssessment;
+import io.stretchc.recovery.mirroring.status.MirroringProblem;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.ConfigureServer;
+import io.stretchc.recovery.steps.StepId;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PossibleLossesTest {
+    private final ModelOperator operator = new ModelOperator();
+    private final ModelSites sites = operator.sites;
+
+    private void mirrorFiveMessages(String settings) throws StretchcException {
+        operator.entries = List.of(
+                "{ name: ORDERS, account: APP, subjects: [\"orders.>\"], %s }".formatted(settings),
+                ModelOperator.SETTINGS_ENTRY,
+                ModelOperator.JOBS_ENTRY);
+        operator.settle();
+        sites.publish(EAST, ORDERS, 5);
+        operator.saveCheckpoint();
+    }
+
+    private void mirrorFiveMessages() throws StretchcException {
+        mirrorFiveMessages("replicas: 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3, 5})
+    void messageThatIsAbsentAfterARestartStaysThroughLaterRestarts(long lost) throws StretchcException {
+        mirrorFiveMessages();
+        sites.restart(EAST, lost);
+
+        for (int round = 0; round < 2; round++) {
+            assertIsKept();
+            assertIsKept();
+            sites.restart(EAST);
+        }
+        operator.changePrimary();
+        assertThat(operator.tryPlan()).isInstanceOf(MirroredPlanResult.Refused.class);
+    }
+
+    @Test
+    void messageThatARunningServerHasLostStaysWhenTheReportIsGone() throws StretchcException {
+        mirrorFiveMessages();
+        sites.get(EAST, ORDERS).messages.remove(3L);
+        sites.reportedLost = SequenceSet.between(3, 3);
+        assertIsKept();
+
+        sites.reportedLost = SequenceSet.EMPTY;
+
+        assertIsKept();
+    }
+
+    @Test
+    void messageThatADamagedLeaderLacksStaysWhenItsFollowersHaveLostItToo() throws StretchcException {
+        mirrorFiveMessages();
+        sites.get(EAST, ORDERS).messages.remove(3L);
+        sites.replicas.put(EAST, ReplicaAgreement.LEADER_INCOMPLETE);
+        operator.saveCheckpoint();
+
+        sites.replicas.clear();
+
+        assertIsKept();
+    }
+
+    @Test
+    void deletionsReachTheMirrorBesideALoss() throws StretchcException {
+        mirrorFiveMessages();
+        sites.restart(EAST, 3);
+        sites.publish(EAST, ORDERS, 2);
+        sites.letMirrorsCopy();
+        sites.deleteMessages(EAST, 6);
+        operator.saveCheckpoint();
+        sites.deleteMessages(EAST, 1);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 3L, 4L, 5L, 7L);
+    }
+
+    @Test
+    void confirmationRemovesTheMessagesAndAllowsASwitchover() throws StretchcException {
+        mirrorFiveMessages();
+        sites.restart(EAST, 3);
+        assertIsKept();
+
+        Deletions.copyConfirmed(sites, operator.topology(), SiteView.of(WEST, operator.roles()), List.of(ORDERS));
+
+        assertThat(findViolations()).isEmpty();
+        operator.changePrimary();
+        operator.settle();
+        assertThat(sequencesIn(WEST)).containsExactly(1L, 2L, 4L, 5L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max_msgs: 4", "max_bytes: 4", "max_msgs_per_subject: 4", "max_age: 1s"})
+    void messageBeyondALimitIsRemovedAfterARestart(String limit) throws StretchcException {
+        mirrorFiveMessages(limit);
+        sites.restart(EAST, 1);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 3L, 4L, 5L);
+        assertThat(operator.warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max_msgs: 5", "max_bytes: 5", "max_msgs_per_subject: 5", "max_age: 1h"})
+    void messageWithinALimitStaysAfterARestart(String limit) throws StretchcException {
+        mirrorFiveMessages(limit);
+        sites.restart(EAST, 1);
+
+        assertIsKept();
+    }
+
+    @Test
+    void originThatHasLostItsLastSequencesIsReportedAlsoWhenItHasUsedThemAgain() throws StretchcException {
+        mirrorFiveMessages();
+        sites.rollBack(EAST, ORDERS, 2);
+        sites.restart(EAST);
+        assertIsKept();
+
+        sites.publish(EAST, ORDERS, 4);
+        assertIsKept();
+        sites.restart(EAST);
+        assertIsKept();
+    }
+
+    @Test
+    void switchoverRepeatsNoLossOfTheParkedStream() throws StretchcException {
+        mirrorFiveMessages();
+        operator.changePrimary();
+        ModelOperator.Saved plan = operator.plan();
+        sites.hook = step -> {
+            if (sites.clients.equals(WEST)) {
+                sites.restart(EAST, 2);
+                sites.hook = later -> {};
+            }
+        };
+
+        operator.apply(plan);
+
+        assertThat(sequencesIn(WEST)).contains(2L).isEqualTo(sequencesIn(EAST));
+    }
+
+    @Test
+    void failbackKeepsAStreamWithMessagesThatTheNewPrimaryMayHaveLost() throws StretchcException {
+        failOverWithAnUnmirroredMessage();
+        sites.restart(WEST, 2);
+        ModelOperator.Saved failback = operator.plan();
+
+        assertThatThrownBy(() -> operator.apply(failback)).hasMessageContaining("stream rm");
+        assertThat(sequencesIn(EAST)).contains(2L);
+
+        sites.stored(EAST).remove(ORDERS);
+        operator.apply(failback);
+        assertThat(sequencesIn(EAST)).isEqualTo(sequencesIn(WEST));
+        assertThat(sequencesInTail()).containsExactly(6L);
+    }
+
+    @Test
+    void failbackDiscardsWhatClientsHaveDeletedInTheNewPrimary() throws StretchcException {
+        failOverWithAnUnmirroredMessage();
+        sites.deleteMessages(WEST, 2);
+
+        operator.settle();
+
+        assertThat(sequencesIn(EAST)).containsExactly(1L, 3L, 4L, 5L);
+    }
+
+    private void failOverWithAnUnmirroredMessage() throws StretchcException {
+        mirrorFiveMessages();
+        sites.restart(WEST);
+        operator.saveCheckpoint();
+        sites.publish(EAST, ORDERS);
+        sites.lose(EAST);
+        operator.apply(operator.planWithout(EAST));
+        sites.bringBack(EAST);
+        operator.primary = WEST;
+    }
+
+    @Test
+    void deletionDuringARollingRestartOfReplicasReachesTheMirror() throws StretchcException {
+        mirrorFiveMessages();
+        Plan restart = new ModelSitePlanner(sites, operator.topology())
+                .planOf(EAST, List.of(new ConfigureServer(new ServerName("east_1"), List.of(), /* restart= */ true)));
+        var stage =
+                new Stage(new StepId("restart"), Stage.Kind.CHANGE_SITE, SiteView.of(EAST, operator.roles()), restart);
+        sites.hook = step -> {
+            sites.restart(EAST);
+            sites.deleteMessages(EAST, 3);
+            sites.hook = later -> {};
+        };
+        operator.apply(operator.plan().withStages(List.of(stage)));
+
+        assertThat(sequencesIn(WEST)).containsExactly(1L, 2L, 4L, 5L);
+    }
+
+    private void assertIsKept() throws StretchcException {
+        assertThat(findViolations()).containsExactly(MirroringProblem.Kind.DIVERGED);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).startsWith(1L, 2L, 3L, 4L, 5L);
+        assertThat(operator.warnings).singleElement().asString().contains("last copy");
+    }
+
+    private List<MirroringProblem.Kind> findViolations() throws StretchcException {
+        MirroredState state = sites.observe(operator.topology().sites());
+        return MirroringAssessment.assess(operator.topology(), state, Map.of(), sites).problems().stream()
+                .map(MirroringProblem::kind)
+                .filter(kind -> kind.invariant().isPresent())
+                .toList();
+    }
+
+    private List<Long> sequencesIn(SiteName site) {
+        return List.copyOf(sites.get(site, ORDERS).messages.keySet());
+    }
+
+    private List<Long> sequencesInTail() {
+        return List.copyOf(sites.get(EAST, SavedTail.idOf(ORDERS, 1)).messages.keySet());
+    }
+}

@@ -1,0 +1,83 @@
+package io.stretchc.recovery.run.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.repair.defects.Defects;
+import io.stretchc.recovery.run.ReturnedConsumerRun;
+import io.stretchc.recovery.run.SimulatedRun;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReturnedConsumersTest {
+    private static final String ANNOUNCEMENT = "delete a consumer again";
+    private static final String REMOVAL = "nats consumer rm -f -- foo session";
+
+    @Test
+    void aRejectedDeletionIsJournaledAndRepeated() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.rejectedDeletions = 1;
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isEqualTo(2);
+        assertThat(returned.run.cluster().journal)
+                .filteredOn(Entry.RepairReply.class::isInstance)
+                .map(entry -> ((Entry.RepairReply) entry).detail())
+                .anyMatch(detail -> detail.contains("10008"));
+    }
+
+    @Test
+    void aConsumerThatAClientHasCreatedAgainUnheardIsKept() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.createdAtLeader = ReturnedConsumerRun.CREATED.plusMillis(1);
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isZero();
+        assertThat(violationsOf(returned)).isEmpty();
+    }
+
+    @Test
+    void aConsumerInUseIsKeptAndFailsTheVerification() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.waitingPulls = 1;
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isZero();
+        assertThat(violationsOf(returned)).singleElement(STRING).contains(REMOVAL);
+    }
+
+    @Test
+    void aConsumerThatAClientCanHaveClaimedDuringAnInterruptionIsKeptAndFailsTheVerification() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.hearDeletion(/* isFollowed= */ false);
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isZero();
+        assertThat(violationsOf(returned)).singleElement(STRING).contains(REMOVAL);
+    }
+
+    @Test
+    void onlyAPlanThatMovesStreamsOnAnAffectedVersionAnnouncesTheDeletion() {
+        assertThat(announcementOf("recover", "2.10.27")).contains(ANNOUNCEMENT);
+        assertThat(announcementOf("recover", "2.15.1")).doesNotContain(ANNOUNCEMENT);
+        assertThat(announcementOf("upgrade", "2.10.27")).doesNotContain(ANNOUNCEMENT);
+    }
+
+    private static List<String> violationsOf(ReturnedConsumerRun returned) {
+        return Progress.of(returned.run.cluster().journal)
+                .finished()
+                .orElseThrow()
+                .broken();
+    }
+
+    private static String announcementOf(String scenario, String version) {
+        return Defects.announce(SimulatedRun.of(scenario, version).setup().plan())
+                .orElseThrow();
+    }
+}
