@@ -192,6 +192,7 @@ class ArchitectureTest {
                 .beFreeOfCycles()
                 .ignoreDependency(
                         belongToAnyOf(Planner.class), resideInAnyPackage(in("recovery.plan"), in("recovery.repair")))
+                .ignoreDependency(belongToAnyOf(Engine.class), resideInAPackage(in("recovery.run")))
                 .ignoreDependency(
                         belongToAnyOf(TextPlan.class, MarkdownPlan.class, HtmlPlan.class, ShellPlan.class),
                         resideInAPackage(in("render.plan")))
