@@ -1,7 +1,14 @@
 package io.stretchc.cluster.served;
 
+import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 /** A request with which a client has asked a stream to remove messages. */
 public sealed interface ClientDeletion {
+    /** Returns whether sending the request again could make a consumer skip messages that it does not remove. */
+    default boolean mayAdvance(ParsedConsumerConfig consumer) {
+        return false;
+    }
+
     /**
      * A purge.
      *
@@ -10,6 +17,15 @@ public sealed interface ClientDeletion {
      */
     record Purge(String filter, long firstKept) implements ClientDeletion {
         public static final String ALL_SUBJECTS = ">";
+
+        /** A consumer moves to the next message on the purged subjects if any one of its filters is among them (up to 2.12). */
+        @Override
+        public boolean mayAdvance(ParsedConsumerConfig consumer) {
+            long covered = consumer.filters().stream()
+                    .filter(own -> Subjects.covers(filter, own))
+                    .count();
+            return covered > 0 && covered < consumer.filters().size();
+        }
     }
 
     /**

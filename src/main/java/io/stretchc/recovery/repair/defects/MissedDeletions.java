@@ -1,5 +1,6 @@
 package io.stretchc.recovery.repair.defects;
 
+import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ComparedReplicas;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
  * clients, and repeats them before the next server restarts.
  *
  * <p>A few surplus messages do not show in a stream that keeps removing others. The requests of a step are therefore
- * repeated unless one snapshot shows that all replicas have removed equally many messages.
+ * repeated unless all replicas have removed equally many messages, and that number stands still for a moment.
  */
 final class MissedDeletions extends Defect {
     private static final int MAX_ATTEMPTS = 3;
@@ -145,9 +146,9 @@ final class MissedDeletions extends Defect {
             if (!trusted.isEmpty() && !trusted.contains(watched.stream().live().leader())) {
                 return Optional.of(new MoveStreamLeader(watched.id(), trusted));
             }
-            List<ClientDeletion> deletions = stale.isPresent() ? watched.deletions() : findDuringStep(watched);
-            return Optional.of(new RepeatDeletions(
-                    watched.id(), deletions.stream().distinct().toList()));
+            List<ClientDeletion> deletions =
+                    stale.isPresent() ? watched.findRepeatableFrom(0) : findDuringStep(watched);
+            return deletions.isEmpty() ? Optional.empty() : Optional.of(new RepeatDeletions(watched.id(), deletions));
         }
 
         @Override
@@ -161,9 +162,10 @@ final class MissedDeletions extends Defect {
         /** Returns whether the restarted server may have missed a request of this step, and they can be repeated. */
         private boolean isUnconfirmed(Watched watched) {
             StreamState stream = watched.stream();
-            boolean areEqual = replicasOf(stream).count() == stream.members().size()
-                    && replicasOf(stream).map(Replica::countRemoved).distinct().count() == 1;
-            if (areEqual) {
+            List<Long> removed =
+                    replicasOf(stream).map(Replica::countRemoved).distinct().toList();
+            boolean areEqual = replicasOf(stream).count() == stream.members().size() && removed.size() == 1;
+            if (areEqual && site.hasLasted(List.of(watched.id(), removed), /* isTrue= */ true, ReplicaReadings.INTERVAL)) {
                 seenEqual.add(watched.id());
             }
             return !seenEqual.contains(watched.id())
@@ -174,8 +176,8 @@ final class MissedDeletions extends Defect {
         }
 
         private List<ClientDeletion> findDuringStep(Watched watched) {
-            int earlier = beforeStep.getOrDefault(watched.id(), List.of()).size();
-            return watched.deletions().subList(earlier, watched.deletions().size());
+            return watched.findRepeatableFrom(
+                    beforeStep.getOrDefault(watched.id(), List.of()).size());
         }
 
         private static Stream<Replica> replicasOf(StreamState stream) {
@@ -197,5 +199,13 @@ final class MissedDeletions extends Defect {
         }
     }
 
-    private record Watched(StreamId id, StreamState stream, List<ClientDeletion> deletions) {}
+    private record Watched(StreamId id, StreamState stream, List<ClientDeletion> deletions) {
+        List<ClientDeletion> findRepeatableFrom(int index) {
+            return deletions.subList(index, deletions.size()).stream()
+                    .distinct()
+                    .filter(deletion ->
+                            stream.consumers().stream().noneMatch(consumer -> deletion.mayAdvance(consumer.parsedConfig())))
+                    .toList();
+        }
+    }
 }
