@@ -181,19 +181,19 @@ final class ReplicaVote {
                 || side.servers().stream().allMatch(server -> mayHaveRestarted(server) || isStandIn(server));
     }
 
-    /** Each replica removes acknowledged messages by itself, and so can miss that at any time. */
+    /**
+     * Each replica of a work queue removes acknowledged messages by itself, and so can miss that at any time. A replica in
+     * memory keeps nothing across a restart.
+     */
     private boolean mayHaveKept(Side side) {
-        boolean mayBeAcknowledged = !stream.config().hasLimitsRetention()
-                && !side.servers().stream().allMatch(this::hasOnlyUnconsumedMessages);
-        return mayBeAcknowledged || side.servers().stream().allMatch(this::mayHaveRestarted);
+        boolean mayBeAcknowledged = !stream.config().hasLimitsRetention() && !hasInterest();
+        return mayBeAcknowledged
+                || (!stream.config().isMemoryStorage() && side.servers().stream().allMatch(this::mayHaveRestarted));
     }
 
-    private boolean hasOnlyUnconsumedMessages(ServerName server) {
-        long first = stream.replicaOn(server).orElseThrow().startSequence();
-        return stream.config().hasInterestRetention()
-                && stream.consumers().stream()
-                        .map(ConsumerState::live)
-                        .anyMatch(position -> position != null && position.ackFloor() < first);
+    /** The disputed messages may then be unconsumed, because those below all ack floors are no dispute. */
+    private boolean hasInterest() {
+        return stream.config().hasInterestRetention() && !stream.consumers().isEmpty();
     }
 
     private boolean mayHaveRestarted(ServerName server) {
@@ -202,16 +202,15 @@ final class ReplicaVote {
                 .orElse(true);
     }
 
-    /** Not every stream reports the time of its first message, but none has any from before its creation. */
     private Optional<Instant> findOldestMessageTime() {
         List<Replica> filled = stream.live().replicas().stream()
                 .filter(replica -> replica.messages() > 0)
                 .toList();
-        return filled.stream().allMatch(replica -> replica.firstTime() != null)
-                ? filled.stream()
-                        .map(replica -> Objects.requireNonNull(replica.firstTime()))
-                        .min(Comparator.naturalOrder())
-                : Optional.ofNullable(stream.live().latestCreation());
+        return filled.stream().anyMatch(replica -> replica.firstTime() == null)
+                ? Optional.empty()
+                : filled.stream()
+                        .flatMap(replica -> Stream.ofNullable(replica.firstTime()))
+                        .min(Comparator.naturalOrder());
     }
 
     /**
@@ -224,11 +223,7 @@ final class ReplicaVote {
         }
         long originals =
                 side.servers().stream().filter(server -> !isStandIn(server)).count();
-        return lacksUnconsumedMessages(side) ? Math.min(1, originals) : originals;
-    }
-
-    private boolean lacksUnconsumedMessages(Side side) {
-        return side.position().holders().stream().anyMatch(this::hasOnlyUnconsumedMessages);
+        return hasInterest() ? Math.min(1, originals) : originals;
     }
 
     /** A drained server has the same tag, and is about to lose its replicas too. */

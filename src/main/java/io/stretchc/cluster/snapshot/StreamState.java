@@ -429,8 +429,7 @@ public record StreamState(
      * @param renumbered whether its last message has the timestamp of the leader's last message, but a lower sequence.
      *     A server that counts a failed write as a rejected message numbers all later ones too low (2.10.27). A replica
      *     that is catching up has the leader's sequences
-     * @param firstTime the timestamp of its first message; null if it has none, or if the stream has neither {@code max_age}
-     *     nor interest retention
+     * @param firstTime the timestamp of its first message; null if it has none, or if the snapshot lacks it
      */
     public record Replica(
             @JsonProperty("server") ServerName server,

@@ -60,6 +60,7 @@ final class RepairPlannerTest {
     @Test
     void surplusMessagesInMemoryAreNotDiscardedBecauseTheyCannotBeSaved() {
         world.stream("foo").storage = "memory";
+        world.stream("foo").retention = "workqueue";
         world.damaged("foo", "emea_1", 10).damaged("foo", "us_2", 10);
 
         assertThat(VerifiedPlans.of(world).refusals(REPAIR))

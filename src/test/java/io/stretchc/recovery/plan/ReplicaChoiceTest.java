@@ -205,6 +205,13 @@ final class ReplicaChoiceTest {
     }
 
     @Test
+    void twoNewReplicasOfABusyInterestStreamDoNotOutvoteTheLeader() {
+        var drawn = new Case(Kind.INTEREST, Fault.NONE, Fault.LOST_FIRST_BLOCK, Fault.LOST_FIRST_BLOCK);
+
+        assertThat(keptBy(planRepair(drawn).orElseThrow())).containsExactly(SERVERS.get(0));
+    }
+
+    @Test
     void aServerThatNeverRestartedWinsAgainstTwoThatDid() {
         var faults = List.of(Fault.LOST_MIDDLE_BLOCK, Fault.LOST_MIDDLE_BLOCK, Fault.NONE);
 
@@ -286,8 +293,9 @@ final class ReplicaChoiceTest {
         ClusterFixture.Stream fixture = world.stream("foo");
         fixture.retention = drawn.kind().retention;
         fixture.more = drawn.kind().settings;
-        fixture.ackFloor = 10;
-        fixture.delivered = 12;
+        // The floor is read after the replicas, and so can be past their first message.
+        fixture.ackFloor = 12;
+        fixture.delivered = 14;
         drawn.standIns().forEach(server -> world.server(server.text()).tags = List.of(Tag.NO_STREAMS));
         SERVERS.stream()
                 .filter(server -> !drawn.reachable().contains(server))

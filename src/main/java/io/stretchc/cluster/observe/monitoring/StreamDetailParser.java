@@ -24,8 +24,6 @@ public final class StreamDetailParser {
         long first = state.path("first_seq").asLong();
         long last = state.path("last_seq").asLong();
         long messages = state.path("messages").asLong();
-        boolean hasMaxAge = stream.path("config").path("max_age").asLong() > 0;
-        boolean isAgeRelevant = messages > 0 && (hasMaxAge || config.hasInterestRetention());
         var replica = new StreamState.Replica(
                 server,
                 messages,
@@ -33,7 +31,7 @@ public final class StreamDetailParser {
                 first,
                 last,
                 /* renumbered= */ false,
-                isAgeRelevant ? StreamReading.parseTime(state.path("first_ts")).orElse(null) : null);
+                messages > 0 ? StreamReading.parseTime(state.path("first_ts")).orElse(null) : null);
         var consumers = new ArrayList<StreamReport.ConsumerReport>();
         var consumerGroups = new HashMap<String, String>();
         for (JsonNode entry : stream.path("consumer_raft_groups")) {
