@@ -81,6 +81,11 @@ public record ReplicaDamage(
                 .toList();
     }
 
+    /** Returns whether no replica counts as complete until an unknown one has caught up. */
+    public boolean isUndecided() {
+        return completeServers.isEmpty() && !unknownServers().isEmpty();
+    }
+
     public boolean isComplete(ServerName server) {
         return completeServers.contains(server);
     }
@@ -171,15 +176,33 @@ public record ReplicaDamage(
 
     /**
      * Returns how many messages a server lacks at least, of those that one other replica has. Unlike the upper bound, this
-     * does not grow while clients overwrite keys.
+     * does not grow while clients publish or overwrite keys.
      */
     public long countKnownMissingOn(ServerName server) {
         return stream.replicaOn(server).stream()
-                .flatMapToLong(own -> othersOf(own).stream()
-                        .filter(other -> comparison.lacksNeeded(server, other.server()))
-                        .mapToLong(other -> Math.max(1, other.messages() - own.messages())))
+                .flatMapToLong(own -> othersOf(own).stream().mapToLong(other -> countKnownMissing(own, other)))
                 .max()
                 .orElse(0);
+    }
+
+    /** Returns how many messages a server has at least, of those that one other replica may have deleted. */
+    public long countKnownRestoredBy(ServerName server) {
+        return stream.replicaOn(server).stream()
+                .flatMapToLong(own -> othersOf(own).stream()
+                        .filter(other -> mayHaveDeleted(other.server(), server))
+                        .mapToLong(other -> countKnownMissing(other, own)))
+                .max()
+                .orElse(0);
+    }
+
+    /** Messages that one of the two has yet to store make only one of these differences larger. */
+    private long countKnownMissing(Replica own, Replica other) {
+        if (!comparison.lacksNeeded(own.server(), other.server())) {
+            return 0;
+        }
+        long fewer = other.messages() - own.messages();
+        long moreRemoved = own.countRemoved() - other.countRemoved();
+        return Math.max(1, comparison.isTruncated(own.server()) ? fewer : Math.min(fewer, moreRemoved));
     }
 
     /** No server reports where the gaps of a follower are, so each gap of this replica can hide a message of another. */

@@ -55,13 +55,21 @@ public record LossEntry(
      * @param kept the servers of which one decides what the stream has afterwards
      * @param damaged the servers whose replica differs from a complete one
      * @param restored the most messages that the stream has afterwards, although clients may have deleted them
+     * @param leastDeleted how many messages the plan is known to delete. The bounds grow with the stream, and this does not
+     * @param leastRestored the same for those that it may restore
      */
     public record ReplicaChoice(
             @JsonProperty("kept") List<ServerName> kept,
             @JsonProperty("damaged") List<ServerName> damaged,
 
             @JsonProperty("restored") @Stored(optional = true)
-            long restored) {}
+            long restored,
+
+            @JsonProperty("least_deleted") @Stored(optional = true)
+            long leastDeleted,
+
+            @JsonProperty("least_restored") @Stored(optional = true)
+            long leastRestored) {}
 
     /** What becomes of a stream whose messages stay in the stores of an offline cluster. */
     public enum Offline {
@@ -189,11 +197,6 @@ public record LossEntry(
     /** Returns the most messages that the plan deletes. */
     public long countDeleted() {
         return deleted == null ? 0 : deleted.messages();
-    }
-
-    /** Returns how many sequences up to the last had no message when the plan was made. */
-    public long countRemoved() {
-        return lastSequence - messages;
     }
 
     private long affectedMessages() {

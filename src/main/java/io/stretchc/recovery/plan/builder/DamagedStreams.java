@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import java.util.function.ToLongFunction;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LossEntry;
@@ -154,10 +155,19 @@ public final class DamagedStreams {
     private LossEntry describeLoss(StreamAssessment stream, ReplicaDamage damage) {
         List<ServerName> sources = findPossibleSources(stream, damage);
         boolean discards = effectOn(stream) == ReplicaEffect.DISCARDS;
-        var choice = new LossEntry.ReplicaChoice(
-                sources, damage.damaged(), discards ? damage.countPossiblyRestoredBy(sources) : 0);
         long atRisk = discards ? damage.countAtRiskIfOnlyOneRemainsOf(sources) : 0;
+        long restored = discards ? damage.countPossiblyRestoredBy(sources) : 0;
+        var choice = new LossEntry.ReplicaChoice(
+                sources,
+                damage.damaged(),
+                restored,
+                Math.min(atRisk, maxOver(sources, damage::countKnownMissingOn)),
+                Math.min(restored, maxOver(sources, damage::countKnownRestoredBy)));
         return LossReport.forDamagedReplica(stream, damage, choice, atRisk, describePrecaution(damage, sources));
+    }
+
+    private static long maxOver(List<ServerName> servers, ToLongFunction<ServerName> count) {
+        return servers.stream().mapToLong(count).max().orElse(0);
     }
 
     private String describePrecaution(ReplicaDamage damage, List<ServerName> sources) {

@@ -20,6 +20,7 @@ import java.util.Set;
  */
 public final class GuardedActions {
     private final Map<StepId, Action> comparedEarly = new HashMap<>();
+    private final Set<StepId> withSuspendedRetention = new HashSet<>();
     private final Set<StepId> notCompared = new HashSet<>();
 
     public GuardedActions(List<Step> steps) {
@@ -31,6 +32,9 @@ public final class GuardedActions {
                 continue;
             }
             StepId retentionChange = retentionChanges.get(stream);
+            if (retentionChange != null) {
+                withSuspendedRetention.add(step.id());
+            }
             if (action.settingChanges().contains(StreamEdit.toLimitsRetention())) {
                 retentionChanges.put(stream, step.id());
             } else if (action.settingChanges().contains(StreamEdit.toInterestRetention())) {
@@ -40,6 +44,11 @@ public final class GuardedActions {
                 notCompared.add(step.id());
             }
         }
+    }
+
+    /** Returns whether the step's stream has limits retention only for the time of the plan. */
+    public boolean hasSuspendedRetention(Step step) {
+        return withSuspendedRetention.contains(step.id());
     }
 
     /** Returns empty if no comparison precedes the step. */

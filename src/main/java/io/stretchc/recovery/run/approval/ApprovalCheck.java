@@ -391,23 +391,19 @@ public final class ApprovalCheck {
                         : severity(other) >= severity(loss) && other.lastSequence() <= loss.lastSequence());
     }
 
-    /**
-     * Returns whether the same replicas are kept, at no greater risk. Each message that clients have removed since the
-     * approval leaves a gap, which raises the bounds without putting anything at risk.
-     */
+    /** Returns whether the same replicas are kept, and their known differences are within the approved bounds. */
     private static boolean isChoiceWithin(LossEntry present, LossEntry approved) {
         ReplicaChoice choice = present.choice();
         ReplicaChoice approvedChoice = approved.choice();
         if (choice == null || approvedChoice == null) {
             return choice == null;
         }
-        long removedSince = Math.max(0, present.countRemoved() - approved.countRemoved());
         boolean keepsDiscarded = choice.kept().stream()
                 .anyMatch(server -> approvedChoice.damaged().contains(server)
                         && !approvedChoice.kept().contains(server));
         return !keepsDiscarded
-                && present.countDeleted() <= approved.countDeleted() + removedSince
-                && choice.restored() <= approvedChoice.restored() + removedSince;
+                && choice.leastDeleted() <= approved.countDeleted()
+                && choice.leastRestored() <= approvedChoice.restored();
     }
 
     /** Ranks what the loss of replicas does to a stream: nothing, the loss of its quorum, or of all its replicas. */

@@ -25,24 +25,53 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a step from discarding a replica, or from copying one, unless the replicas match or the plan lists their
  * difference. A stream without a leader never waits for it, so it does not delay the recovery of one.
+ *
+ * @param repaired the step at which a repair makes the checked actions; null if they are those of steps
  */
-public record ReplicaGuard(Plan plan, GuardedActions guarded) {
+public record ReplicaGuard(Plan plan, GuardedActions guarded, @Nullable Step repaired) {
     public ReplicaGuard(Plan plan) {
-        this(plan, new GuardedActions(plan.steps()));
+        this(plan, new GuardedActions(plan.steps()), null);
+    }
+
+    /** Returns the guard for the actions of a repair at a step. */
+    public ReplicaGuard forRepairAt(Step stalled) {
+        return new ReplicaGuard(plan, guarded, stalled);
     }
 
     /** Returns the streams whose comparison the step has yet to wait for. */
     public List<StreamId> findUndecided(Step step, ClusterSnapshot snapshot) {
         return guarded.before(step).stream()
                 .flatMap(action -> findAffected(action, snapshot)
-                        .filter(stream -> lacksComparison(stream, snapshot) || mayLoseLastMessages(action, stream)))
+                        .filter(stream -> mayLoseLastMessages(action, stream) || awaitsComparison(action, stream, snapshot)))
                 .map(StreamId::of)
                 .toList();
     }
 
-    private boolean lacksComparison(StreamState stream, ClusterSnapshot snapshot) {
-        return ComparedReplicas.of(snapshot, stream).isEmpty()
-                && (!isFailover() || ReplicaReadings.of(snapshot, stream).mayLeaderBeIncomplete());
+    private boolean awaitsComparison(Action action, StreamState stream, ClusterSnapshot snapshot) {
+        if (differsUntilMoveEnds(stream)) {
+            return false;
+        }
+        if (ComparedReplicas.of(snapshot, stream).isEmpty()) {
+            return !isFailover() || ReplicaReadings.of(snapshot, stream).mayLeaderBeIncomplete();
+        }
+        return ReplicaDamage.find(snapshot, stream)
+                .filter(damage -> damage.isUndecided() && !isApproved(action, damage))
+                .isPresent();
+    }
+
+    /**
+     * A repair only ends a move, and its replicas were compared before that began. Meanwhile, a peer without one of the
+     * consumers keeps what that one acknowledges (2.10.27), and so does a stream whose retention the plan has suspended.
+     */
+    private boolean differsUntilMoveEnds(StreamState stream) {
+        boolean hasPeerWithoutConsumer = !stream.config().hasLimitsRetention()
+                && stream.consumers().stream()
+                        .anyMatch(consumer -> stream.members().stream()
+                                .anyMatch(peer -> consumer.members().stream()
+                                        .noneMatch(member -> member.peer().equals(peer.peer()))));
+        return repaired != null
+                && StreamId.of(stream).equals(repaired.action().stream())
+                && (hasPeerWithoutConsumer || guarded.hasSuspendedRetention(repaired));
     }
 
     /** A leader can store a message a moment after its followers, so the step waits for it instead of failing. */
@@ -65,8 +94,9 @@ public record ReplicaGuard(Plan plan, GuardedActions guarded) {
     public void check(Step step, ClusterSnapshot snapshot) throws ApplyFailure {
         Optional<ReplicaDamage> unapproved = guarded.before(step).stream()
                 .flatMap(action -> findAffected(action, snapshot)
+                        .filter(stream -> !differsUntilMoveEnds(stream))
                         .flatMap(stream -> ReplicaDamage.find(snapshot, stream).stream())
-                        .filter(damage -> !isApproved(action, damage)))
+                        .filter(damage -> !damage.isUndecided() && !isApproved(action, damage)))
                 .findFirst();
         if (unapproved.isPresent()) {
             throw ApplyFailure.stopped(
@@ -99,10 +129,12 @@ public record ReplicaGuard(Plan plan, GuardedActions guarded) {
         Optional<LossEntry> listed = plan.losses().stream()
                 .filter(loss -> loss.id().equals(stream) && loss.impact().isAboutDamage())
                 .findFirst();
+        boolean onlyCopies = ReplicaEffect.of(action, damage.stream()) == ReplicaEffect.COPIES;
         if (listed.isEmpty() && !isFailover()) {
-            return false;
+            // A repair that has scaled a stream down must be able to scale it up again.
+            return repaired != null && onlyCopies && !damage.lacksCompleteLeader();
         }
-        if (ReplicaEffect.of(action, damage.stream()) == ReplicaEffect.COPIES) {
+        if (onlyCopies) {
             return true;
         }
         long bound = listed.map(LossEntry::countDeleted).orElse(0L);

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run.session;
 
+import io.stretchc.recovery.run.guard.ReplicaGuard;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
@@ -31,13 +32,18 @@ public record CallGuard(ApplySession session) {
      */
     public Optional<String> check(Step step, boolean isRetry, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws ApplyFailure, QueryFault, RecorderFault {
-        if (!isRetry) {
-            session.replicaGuard.check(step, snapshot);
-            Optional<String> undecided = describeUncomparedReplicas(step, snapshot);
-            if (undecided.isPresent()) {
-                return undecided;
-            }
-        }
+        Optional<String> undecided = isRetry ? Optional.empty() : checkReplicas(session.replicaGuard, step, snapshot);
+        return undecided.isPresent() ? undecided : checkLimits(step, isRetry, watchdog, snapshot);
+    }
+
+    private static Optional<String> checkReplicas(ReplicaGuard guard, Step step, ClusterSnapshot snapshot)
+            throws ApplyFailure {
+        guard.check(step, snapshot);
+        return describeUndecided(guard.findUndecided(step, snapshot));
+    }
+
+    private Optional<String> checkLimits(Step step, boolean isRetry, StepWatchdog watchdog, ClusterSnapshot snapshot)
+            throws ApplyFailure, QueryFault, RecorderFault {
         if (!session.approvalGuard.permitsCall(step, isRetry, watchdog, snapshot)) {
             return Optional.of("the approval may not cover the data at risk");
         }
@@ -47,7 +53,10 @@ public record CallGuard(ApplySession session) {
     }
 
     public Optional<String> describeUncomparedReplicas(Step step, ClusterSnapshot snapshot) {
-        List<StreamId> undecided = session.replicaGuard.findUndecided(step, snapshot);
+        return describeUndecided(session.replicaGuard.findUndecided(step, snapshot));
+    }
+
+    private static Optional<String> describeUndecided(List<StreamId> undecided) {
         return undecided.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Messages.format("the replicas of %s are not known to match", undecided));
@@ -66,7 +75,7 @@ public record CallGuard(ApplySession session) {
     public Optional<String> findObjection(Repair remedy, Step stalled, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws RecorderFault {
         for (Action action : remedy.actions()) {
-            Optional<String> objection = findObjection(asStep(action, remedy, stalled), watchdog, snapshot);
+            Optional<String> objection = findObjection(asStep(action, remedy, stalled), stalled, watchdog, snapshot);
             if (objection.isPresent()) {
                 return objection;
             }
@@ -79,7 +88,7 @@ public record CallGuard(ApplySession session) {
                 .map(violation -> "in a simulation, " + violation.sentence());
     }
 
-    private Optional<String> findObjection(Step repair, StepWatchdog watchdog, ClusterSnapshot snapshot)
+    private Optional<String> findObjection(Step repair, Step stalled, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws RecorderFault {
         // No approval covers the messages that a process has received since the planned restart.
         List<StreamId> emptied = MemoryLosses.of(repair.action(), snapshot).streams().stream()
@@ -93,7 +102,8 @@ public record CallGuard(ApplySession session) {
             return Optional.of("the meta leader may not know the new tags of a server yet");
         }
         try {
-            return check(repair, /* isRetry= */ false, watchdog, snapshot);
+            Optional<String> undecided = checkReplicas(session.replicaGuard.forRepairAt(stalled), repair, snapshot);
+            return undecided.isPresent() ? undecided : checkLimits(repair, /* isRetry= */ false, watchdog, snapshot);
         } catch (ApplyFailure | QueryFault e) {
             return e.getMessage().lines().findFirst();
         }

@@ -83,6 +83,35 @@ final class ReplicaGuardTest {
         assertThatThrownBy(() -> checkScaleDown(plan, world)).isInstanceOf(ApplyFailure.class);
     }
 
+    @Test
+    void aReplicaThatLagsForAMomentDelaysAnApprovedRepairAndDoesNotStopIt() throws ApplyFailure {
+        ClusterFixture world = ClusterFixture.healthy();
+        world.stream("foo").messages.replaceAll((server, messages) -> 100L);
+        Plan plan = planRepair(world.damaged("foo", "emea_1", 30).damaged("foo", "us_1", 30));
+        world.stream("foo").behind.add("us_1");
+
+        checkScaleDown(plan, world);
+
+        assertThat(new ReplicaGuard(plan).findUndecided(findScaleDown(plan), world.snapshot()))
+                .hasSize(1);
+    }
+
+    @Test
+    void aRepairThatEndsAMoveIgnoresWhatAPeerWithoutTheConsumerKeeps() throws ApplyFailure {
+        ClusterFixture world = bucketWithDamagedFollower();
+        Plan plan = planRepair(world);
+        Step scaleDown = findScaleDown(plan);
+        world.stream("foo").leader = "us_1";
+        world.stream("foo").retention = "workqueue";
+        ReplicaGuard guard = new ReplicaGuard(plan).forRepairAt(scaleDown);
+        assertThatThrownBy(() -> guard.check(scaleDown, world.snapshot())).isInstanceOf(ApplyFailure.class);
+
+        world.stream("foo").consumerMembers = List.of("us_1", "us_2");
+
+        guard.check(scaleDown, world.snapshot());
+        assertThatThrownBy(() -> checkScaleDown(plan, world)).isInstanceOf(ApplyFailure.class);
+    }
+
     private static ClusterFixture bucketWithDamagedFollower() {
         ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").messages.replaceAll((server, messages) -> 100L);
@@ -95,11 +124,14 @@ final class ReplicaGuardTest {
     }
 
     private static void checkScaleDown(Plan plan, ClusterFixture world) throws ApplyFailure {
-        Step scaleDown = plan.steps().stream()
+        new ReplicaGuard(plan).check(findScaleDown(plan), world.snapshot());
+    }
+
+    private static Step findScaleDown(Plan plan) {
+        return plan.steps().stream()
                 .filter(step -> step.action().is(Trait.CHANGES_REPLICAS))
                 .findFirst()
                 .orElseThrow();
-        new ReplicaGuard(plan).check(scaleDown, world.snapshot());
     }
 
     @Test
