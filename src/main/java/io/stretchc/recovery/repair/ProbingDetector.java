@@ -1,5 +1,7 @@
 package io.stretchc.recovery.repair;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StreamId;
@@ -17,13 +19,19 @@ public abstract class ProbingDetector implements Detector {
     private static final int MAX_ATTEMPTS = 3;
     private static final Duration EFFECT_TIME = Duration.ofMillis(500);
 
+    /** A remedy cannot be called once an application has deleted one of its targets, so it must not be kept for long. */
+    private static final Duration MAX_REMEDY_AGE = Duration.ofSeconds(2);
+
     protected final RepairSite site;
+    private final Stopwatch sinceLook;
+    private final Set<String> warnings = new HashSet<>();
     private Optional<Repair> found = Optional.empty();
     private boolean isLookDue = true;
     private int attempts;
 
     protected ProbingDetector(RepairSite site) {
         this.site = site;
+        this.sinceLook = site.startStopwatch();
     }
 
     /** Returns one remedy for all occurrences. */
@@ -39,9 +47,10 @@ public abstract class ProbingDetector implements Detector {
 
     @Override
     public final List<Repair> detect(ClusterSnapshot snapshot) {
-        if (hasMoreToCheck(snapshot) || isLookDue) {
+        if (hasMoreToCheck(snapshot) || isLookDue || (found.isPresent() && sinceLook.exceeds(MAX_REMEDY_AGE))) {
             isLookDue = false;
             found = probe(snapshot).flatMap(this::keepPossible);
+            sinceLook.restart();
         }
         return found.stream().toList();
     }
@@ -50,8 +59,10 @@ public abstract class ProbingDetector implements Detector {
         Map<Boolean, List<Action>> byPossibility = remedy.actions().stream()
                 .collect(Collectors.partitioningBy(action -> attempts < MAX_ATTEMPTS && hasCredentials(action)));
         Repair.ofAny(remedy.cause(), byPossibility.getOrDefault(false, List.of()))
-                .ifPresent(left -> site.warn("could not repair " + left.subject(site.step()) + ", where " + left.cause()
-                        + ". " + describeWayOut()));
+                .map(left -> "could not repair " + left.subject(site.step()) + ", where " + left.cause() + ". "
+                        + describeWayOut())
+                .filter(warnings::add)
+                .ifPresent(site::warn);
         return Repair.ofAny(remedy.cause(), byPossibility.getOrDefault(true, List.of()))
                 .map(possible -> possible.withEffectTime(EFFECT_TIME));
     }
