@@ -116,6 +116,19 @@ final class StoppedReplicasTest {
     }
 
     @Test
+    void aFailoverListsAHaltedStreamThatLosesItsQuorum() {
+        haltOn("emea_1");
+        world.killed("us_1", "us_2", "us_3").leaderless();
+
+        assertThat(VerifiedPlans.of(Topologies.STRETCH, world)
+                        .plan(new Scenario.Recover(new SiteName("us")))
+                        .losses())
+                .filteredOn(loss -> loss.id().equals(FOO))
+                .extracting(LossEntry::impact)
+                .containsExactly(LossEntry.Impact.ONE_COPY_ALIVE);
+    }
+
+    @Test
     void aFailbackLeavesAHaltedStream() {
         haltOn("emea_1", "us_1", "us_2");
 

@@ -1,5 +1,9 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.release.Quorum;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.cluster.status.HaltedStreamAdvice;
@@ -34,6 +38,42 @@ record HaltedStreams(PlanningContext context, List<Step> steps) {
                             + " No plan can change the stream; `stretchc status` shows how to repair it.",
                     List.of());
         }
+    }
+
+    /** A halted stream is in no other part of the loss report, so this lists one that loses its quorum with the lost peers. */
+    List<LossEntry> findLosses() {
+        return HaltedStream.in(context.snapshot()).stream()
+                .filter(this::losesQuorum)
+                .map(HaltedStreams::describeLoss)
+                .toList();
+    }
+
+    private boolean losesQuorum(HaltedStream halted) {
+        int groupSize = halted.stream().members().size();
+        return !Quorum.isReached(groupSize - halted.unseenPeers().size(), groupSize)
+                && steps.stream()
+                        .flatMap(step -> Stream.ofNullable(step.action().removedMetaPeer()))
+                        .anyMatch(removed -> halted.unseenPeers().stream()
+                                .anyMatch(peer -> peer.peer().equals(removed.id())));
+    }
+
+    private static LossEntry describeLoss(HaltedStream halted) {
+        StreamState stream = halted.stream();
+        List<ServerName> survivors =
+                stream.live().replicas().stream().map(Replica::server).toList();
+        Replica source = halted.source();
+        return new LossEntry(
+                stream.account(),
+                stream.name(),
+                LossEntry.Impact.of(survivors.size(), stream.members().size()),
+                survivors,
+                source.messages(),
+                source.lastSequence(),
+                Messages.format("""
+                        If the lost servers acknowledged messages after sequence %s, those are lost. The others are at risk too:
+                        the stream has halted on `%s`, and new peers start empty. Copy the store of that server before you
+                        approve this plan.""", source.lastSequence(), source.server()),
+                null);
     }
 
     List<Refusal> findRefusals() {

@@ -114,6 +114,7 @@ final class PlanAssembler {
         offlineStreams
                 .findLosses(findings.losses().stream().map(LossEntry::id).collect(Collectors.toSet()))
                 .forEach(findings::addLoss);
+        haltedStreams.findLosses().forEach(findings::addLoss);
         List<LossEntry> losses = buildLossReport(damagedStreams, inMemory.values());
         var interestStreams = new InterestStreams(context, scenario, projected);
         List<ConsumerLoss> consumers = Stream.of(
