@@ -1,7 +1,8 @@
 package io.stretchc.cluster.served;
 
-import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
+import io.stretchc.language.jetstream.Subjects;
+
 /** A request with which a client has asked a stream to remove messages. */
 public sealed interface ClientDeletion {
     /** Returns whether sending the request again could make a consumer skip messages that it does not remove. */

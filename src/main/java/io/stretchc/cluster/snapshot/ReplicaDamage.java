@@ -196,13 +196,13 @@ public record ReplicaDamage(
     }
 
     /** Messages that one of the two has yet to store make only one of these differences larger. */
-    private long countKnownMissing(Replica own, Replica other) {
-        if (!comparison.lacksNeeded(own.server(), other.server())) {
+    private long countKnownMissing(Replica lacking, Replica holder) {
+        if (!comparison.lacksNeeded(lacking.server(), holder.server())) {
             return 0;
         }
-        long fewer = other.messages() - own.messages();
-        long moreRemoved = own.countRemoved() - other.countRemoved();
-        return Math.max(1, comparison.isTruncated(own.server()) ? fewer : Math.min(fewer, moreRemoved));
+        long fewer = holder.messages() - lacking.messages();
+        long moreRemoved = lacking.countRemoved() - holder.countRemoved();
+        return Math.max(1, comparison.isTruncated(lacking.server()) ? fewer : Math.min(fewer, moreRemoved));
     }
 
     /** No server reports where the gaps of a follower are, so each gap of this replica can hide a message of another. */

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -188,7 +187,8 @@ final class ReplicaVote {
     private boolean mayHaveKept(Side side) {
         boolean mayBeAcknowledged = !stream.config().hasLimitsRetention() && !hasInterest();
         return mayBeAcknowledged
-                || (!stream.config().isMemoryStorage() && side.servers().stream().allMatch(this::mayHaveRestarted));
+                || (!stream.config().isMemoryStorage()
+                        && side.servers().stream().allMatch(this::mayHaveRestarted));
     }
 
     /** The disputed messages may then be unconsumed, because those below all ack floors are no dispute. */

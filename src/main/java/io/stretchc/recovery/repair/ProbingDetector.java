@@ -1,14 +1,14 @@
 package io.stretchc.recovery.repair;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**

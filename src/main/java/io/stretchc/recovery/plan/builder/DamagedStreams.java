@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import java.util.function.ToLongFunction;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LossEntry;
@@ -19,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * Decides what the steps of a plan mean for streams with a damaged or stopped replica. A plan that restores availability,

@@ -1,14 +1,13 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.cluster.snapshot.StreamState.Replica;
-import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.release.Quorum;
-import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.HaltedStream;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.cluster.status.HaltedStreamAdvice;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -16,6 +15,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

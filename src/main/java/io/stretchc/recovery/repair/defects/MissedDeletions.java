@@ -1,10 +1,10 @@
 package io.stretchc.recovery.repair.defects;
 
-import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
+import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
@@ -165,7 +165,8 @@ final class MissedDeletions extends Defect {
             List<Long> removed =
                     replicasOf(stream).map(Replica::countRemoved).distinct().toList();
             boolean areEqual = replicasOf(stream).count() == stream.members().size() && removed.size() == 1;
-            if (areEqual && site.hasLasted(List.of(watched.id(), removed), /* isTrue= */ true, ReplicaReadings.INTERVAL)) {
+            if (areEqual
+                    && site.hasLasted(List.of(watched.id(), removed), /* isTrue= */ true, ReplicaReadings.INTERVAL)) {
                 seenEqual.add(watched.id());
             }
             return !seenEqual.contains(watched.id())
@@ -203,8 +204,8 @@ final class MissedDeletions extends Defect {
         List<ClientDeletion> findRepeatableFrom(int index) {
             return deletions.subList(index, deletions.size()).stream()
                     .distinct()
-                    .filter(deletion ->
-                            stream.consumers().stream().noneMatch(consumer -> deletion.mayAdvance(consumer.parsedConfig())))
+                    .filter(deletion -> stream.consumers().stream()
+                            .noneMatch(consumer -> deletion.mayAdvance(consumer.parsedConfig())))
                     .toList();
         }
     }

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param repaired the step at which a repair makes the checked actions; null if they are those of steps
  */
-public record ReplicaGuard(Plan plan, GuardedActions guarded, @Nullable Step repaired) {
+public record ReplicaGuard(
+        Plan plan, GuardedActions guarded, @Nullable Step repaired) {
     public ReplicaGuard(Plan plan) {
         this(plan, new GuardedActions(plan.steps()), null);
     }
@@ -42,7 +43,8 @@ public record ReplicaGuard(Plan plan, GuardedActions guarded, @Nullable Step rep
     public List<StreamId> findUndecided(Step step, ClusterSnapshot snapshot) {
         return guarded.before(step).stream()
                 .flatMap(action -> findAffected(action, snapshot)
-                        .filter(stream -> mayLoseLastMessages(action, stream) || awaitsComparison(action, stream, snapshot)))
+                        .filter(stream ->
+                                mayLoseLastMessages(action, stream) || awaitsComparison(action, stream, snapshot)))
                 .map(StreamId::of)
                 .toList();
     }

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.run.session;
 
-import io.stretchc.recovery.run.guard.ReplicaGuard;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
@@ -10,6 +9,7 @@ import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.guard.GrowthGuard;
+import io.stretchc.recovery.run.guard.ReplicaGuard;
 import io.stretchc.recovery.simulate.RepairCheck;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ByHand;
