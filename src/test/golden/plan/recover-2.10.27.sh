@@ -374,7 +374,7 @@ unequal_replicas() {
         if (ENVIRON["STORAGE"] != "" && text(report[id], "storage") != ENVIRON["STORAGE"]) continue
         for (i = split(holders[id], holder, "\t"); i > 1; i--) {
           if (!index(report[id], "{\"name\":\"" holder[i] "\",\"current\":")) continue
-          if (end[id, holder[i]] > end[id, leader[id]]) print id "\t" holder[i] " is ahead of its leader " leader[id]
+          if (end[id, holder[i]] > end[id, leader[id]]) printf "%s\t%s ends at sequence %.0f; its leader %s at %.0f\n", id, holder[i], end[id, holder[i]], leader[id], end[id, leader[id]]
           else if (replica[id, holder[i]] != replica[id, leader[id]])
             print id "\t" holder[i] " " replica[id, holder[i]] "; its leader " leader[id] " " replica[id, leader[id]]
         }
