@@ -152,6 +152,39 @@ class DataAtRiskTest {
         assertRefused(() -> checkStart(lowering, input(withCache(inMemory("us_3")))), Reason.PLAN_STALE);
     }
 
+    @Test
+    void theApprovalOfARepairHoldsWhileItsBucketGrows() {
+        ApprovalCheck approval = approveRepairOf(bucket(100, 80, 85));
+
+        assertThat(approval.findExcesses(repairLosses(bucket(500, 400, 405)), List.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void theApprovalOfARepairDoesNotCoverALargerDifference() {
+        ApprovalCheck approval = approveRepairOf(bucket(100, 10, 5));
+
+        assertThat(approval.findExcesses(repairLosses(bucket(100, 30, 5)), List.of()))
+                .hasSize(1);
+    }
+
+    /** The leader and one follower agree. */
+    private static ClusterFixture bucket(long lastSequence, long gapsOfMajority, long gapsOfOther) {
+        ClusterFixture cluster = ClusterFixture.healthy();
+        cluster.stream("foo").messages.replaceAll((server, messages) -> lastSequence);
+        return cluster.damaged("foo", "emea_1", gapsOfMajority)
+                .damaged("foo", "us_1", gapsOfMajority)
+                .damaged("foo", "us_2", gapsOfOther);
+    }
+
+    private static ApprovalCheck approveRepairOf(ClusterFixture cluster) {
+        return ApprovalCheck.of(plan(cluster, new Scenario.Refill()), TOPOLOGY);
+    }
+
+    private static List<LossEntry> repairLosses(ClusterFixture cluster) {
+        return plan(cluster, new Scenario.Refill()).losses();
+    }
+
     private static LossEntry asDeletion(LossEntry loss, long deleted) {
         return new LossEntry(
                 loss.account(),
