@@ -75,10 +75,15 @@ public record SequenceListing(
     }
 
     private static StoredSequences describe(JsonNode info, SequenceSet stored) {
+        long last = info.at("/state/last_seq").asLong();
+        long messages = info.at("/state/messages").asLong();
+        long start = messages == 0 ? last + 1 : info.at("/state/first_seq").asLong();
         return new StoredSequences(
                 stored,
                 toSet(info.at("/state/lost/msgs")),
-                info.at("/state/last_seq").asLong(),
+                last,
+                new StoredSequences.Usage(
+                        start, messages, info.at("/state/bytes").asLong()),
                 ApiValues.parseTime(info.path("ts").asText()).orElseThrow());
     }
 

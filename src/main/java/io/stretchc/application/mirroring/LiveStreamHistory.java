@@ -22,6 +22,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -107,6 +108,11 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     }
 
     @Override
+    public Map<String, String> listChunksByObject(SiteName site, StreamId store) throws QueryFault {
+        return leftoversOf(site, store).listChunksByObject();
+    }
+
+    @Override
     public SequenceSet listFormerObjectNames(SiteName site, StreamId store) throws QueryFault {
         return leftoversOf(site, store).listFormerNames();
     }
@@ -129,6 +135,23 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
         if (first <= end) {
             new SubjectListing(reader(site, stream), client).forEach(first, end, action);
         }
+    }
+
+    @Override
+    public boolean hasMessagesAfter(SiteName site, StreamId stream, String subject, long sequence, long count)
+            throws QueryFault {
+        MessageReader reader = reader(site, stream);
+        long last = sequence;
+        for (long found = 0; found < count; found++) {
+            // A subject that looks like a wildcard matches others too.
+            Optional<StoredMessage> next = reader.findNext(subject, last + 1)
+                    .filter(message -> message.subject().equals(subject));
+            if (next.isEmpty()) {
+                return false;
+            }
+            last = next.get().sequence();
+        }
+        return true;
     }
 
     @Override

@@ -9,4 +9,11 @@ import java.time.Instant;
  * @param lastSequence up to this, every sequence that is not in {@code stored} has been removed
  * @param time when the stream was read, by the clock of its leader
  */
-public record StoredSequences(SequenceSet stored, SequenceSet lost, long lastSequence, Instant time) {}
+public record StoredSequences(SequenceSet stored, SequenceSet lost, long lastSequence, Usage usage, Instant time) {
+    /**
+     * What counted towards the limits of the stream when it had that last sequence.
+     *
+     * @param startSequence that of the first message, or of the next one if there is none
+     */
+    public record Usage(long startSequence, long messages, long bytes) {}
+}

@@ -312,16 +312,24 @@ public final class StatusFixture implements StreamHistory {
 
     @Override
     public StoredSequences readSequences(SiteName site, StreamId stream) throws QueryFault {
+        SequenceSet stored = SequenceSet.of(read(site, stream).mapToLong(StoredMessage::sequence));
+        long last = readLastSequence(site, stream);
         return new StoredSequences(
-                SequenceSet.of(read(site, stream).mapToLong(StoredMessage::sequence)),
+                stored,
                 SequenceSet.EMPTY,
-                readLastSequence(site, stream),
+                last,
+                new StoredSequences.Usage(stored.isEmpty() ? last + 1 : stored.first(), stored.size(), stored.size()),
                 NOW);
     }
 
     @Override
     public Set<String> listUnreferencedChunks(SiteName site, StreamId store) {
         return Set.of();
+    }
+
+    @Override
+    public Map<String, String> listChunksByObject(SiteName site, StreamId store) {
+        return Map.of();
     }
 
     @Override
@@ -335,6 +343,16 @@ public final class StatusFixture implements StreamHistory {
         read(site, stream)
                 .filter(message -> message.sequence() >= first && message.sequence() <= last)
                 .forEach(message -> action.accept(message.subject(), message.sequence()));
+    }
+
+    @Override
+    public boolean hasMessagesAfter(SiteName site, StreamId stream, String subject, long sequence, long count)
+            throws QueryFault {
+        return read(site, stream)
+                        .filter(message -> message.sequence() > sequence
+                                && message.subject().equals(subject))
+                        .count()
+                >= count;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,16 +22,26 @@ public record ObjectLeftovers(MessageReader reader, String bucket) {
      * uploads that have failed or are under way.
      */
     public Set<String> listUnreferencedChunks() throws QueryFault {
-        String chunkPrefix = "$O." + bucket + ".C.";
-        var unreferenced = new TreeSet<>(listSubjects(chunkPrefix + "*"));
+        var unreferenced = new TreeSet<>(listSubjects(chunkSubject("*")));
+        listChunksByObject().values().forEach(unreferenced::remove);
+        unreferenced.removeIf(Subjects::hasWildcard);
+        return unreferenced;
+    }
+
+    /** Returns the subject of each object's chunks by that of its description. A deleted object has none. */
+    public Map<String, String> listChunksByObject() throws QueryFault {
+        var chunks = new HashMap<String, String>();
         for (String object : listObjects()) {
             JsonNode description = describe(object);
             if (!description.path("deleted").asBoolean()) {
-                unreferenced.remove(chunkPrefix + description.path("nuid").asText());
+                chunks.put(object, chunkSubject(description.path("nuid").asText()));
             }
         }
-        unreferenced.removeIf(Subjects::hasWildcard);
-        return unreferenced;
+        return chunks;
+    }
+
+    private String chunkSubject(String upload) {
+        return "$O." + bucket + ".C." + upload;
     }
 
     /** Returns the sequences of the descriptions whose chunks a later one has under another name. */

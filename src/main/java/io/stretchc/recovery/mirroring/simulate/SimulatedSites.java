@@ -236,6 +236,11 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     }
 
     @Override
+    public Map<String, String> listChunksByObject(SiteName site, StreamId store) {
+        return Map.of();
+    }
+
+    @Override
     public SequenceSet listFormerObjectNames(SiteName site, StreamId store) {
         return SequenceSet.EMPTY;
     }
@@ -247,6 +252,12 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                 .subMap(first, true, last, true)
                 .keySet()
                 .forEach(sequence -> action.accept("", sequence));
+    }
+
+    @Override
+    public boolean hasMessagesAfter(SiteName site, StreamId stream, String subject, long sequence, long count) {
+        return subject.isEmpty()
+                && get(site, stream).messages.tailMap(sequence, false).size() >= count;
     }
 
     @Override
@@ -325,10 +336,12 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     @Override
     public StoredSequences readSequences(SiteName site, StreamId id) {
         SimulatedStream stream = get(site, id);
+        SiteStream.Contents contents = stream.describe().stored();
         return new StoredSequences(
                 SequenceSet.of(stream.messages.keySet().stream().mapToLong(Long::longValue)),
                 SequenceSet.EMPTY,
                 stream.lastSequence,
+                new StoredSequences.Usage(contents.startSequence(), contents.messages(), contents.bytes()),
                 now);
     }
 

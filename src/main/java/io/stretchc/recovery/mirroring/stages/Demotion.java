@@ -346,7 +346,7 @@ final class Demotion {
                     former.firstUnmirrored().orElse(former.stream().stored().lastSequence() + 1) - 1;
             SequenceSet lost = new PossibleLosses(
                             context.state(), primary, successor, context.site(), former.stream(), sites.history())
-                    .findUpTo(lastMirrored);
+                    .findBeforeFork(lastMirrored);
             if (!lost.isEmpty()) {
                 var commands = new CliCommands(context.topology()
                         .resolve(SiteView.ofServers(context.site()))

@@ -8,6 +8,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
@@ -32,11 +33,18 @@ public interface StreamHistory {
     /** Returns the subjects of the chunks that belong to no object. It takes longer the more objects the store has. */
     Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault;
 
+    /** Returns the subject of each object's chunks by that of its description. It takes a request for each object. */
+    Map<String, String> listChunksByObject(SiteName site, StreamId store) throws QueryFault;
+
     /** Returns the messages that describe a renamed object under its former name. It takes a request for each object. */
     SequenceSet listFormerObjectNames(SiteName site, StreamId store) throws QueryFault;
 
     /** Passes the subjects and sequences of the messages in a range to an action, in order. */
     void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)
+            throws QueryFault;
+
+    /** Returns whether so many messages of a subject follow a sequence. It takes a request for each. */
+    boolean hasMessagesAfter(SiteName site, StreamId stream, String subject, long sequence, long count)
             throws QueryFault;
 
     /** Returns how much a message counts towards {@code max_bytes} in a file; 0 if it is gone. */

@@ -46,42 +46,72 @@ public record PossibleLosses(
                         messages.size(), messages.first(), messages.last());
     }
 
-    /** Returns those up to a sequence. It lists the sequences of both streams, unless their counts make that needless. */
-    public SequenceSet findUpTo(long last) throws QueryFault {
-        if (copy.stored().messages() == 0
-                || origin.stored().hasAllFrom(copy.stored().startSequence())) {
+    /** Returns those of a former primary, whose messages after this sequence the origin never had. */
+    public SequenceSet findBeforeFork(long lastMirrored) throws QueryFault {
+        if (isRuledOutByCounts()) {
+            return SequenceSet.EMPTY;
+        }
+        SequenceSet shared = history.readSequences(copySite, id()).stored().upTo(lastMirrored);
+        return shared.isEmpty() ? shared : findIn(shared, OptionalLong.of(shared.last()));
+    }
+
+    /** Returns those of a mirror. It lists the sequences of both streams, unless their counts make that needless. */
+    public SequenceSet findAll() throws QueryFault {
+        if (isRuledOutByCounts()) {
             return SequenceSet.EMPTY;
         }
         SequenceSet copied = history.readSequences(copySite, id()).stored();
+        return findIn(copied.upTo(copy.stored().lastSequence()), OptionalLong.empty());
+    }
+
+    private boolean isRuledOutByCounts() {
+        return copy.stored().messages() == 0
+                || origin.stored().hasAllFrom(copy.stored().startSequence());
+    }
+
+    private SequenceSet findIn(SequenceSet copied, OptionalLong lastShared) throws QueryFault {
         StoredSequences original = history.readSequences(originSite, id());
-        return among(copied.upTo(Math.min(last, original.lastSequence())).minus(original.stored()), original);
+        return among(copied.upTo(original.lastSequence()).minus(original.stored()), original, lastShared);
     }
 
-    public SequenceSet findAll() throws QueryFault {
-        return findUpTo(copy.stored().lastSequence());
-    }
-
-    /** Returns those of these messages of the copy that the origin may have lost. */
+    /** Returns those of these messages that the origin may have lost. The copy has the newest messages. */
     SequenceSet among(SequenceSet absent, StoredSequences original) throws QueryFault {
+        return among(absent, original, OptionalLong.empty());
+    }
+
+    private SequenceSet among(SequenceSet absent, StoredSequences original, OptionalLong lastShared) throws QueryFault {
         if (absent.isEmpty()) {
             return absent;
         }
-        var limits = new ObsoleteMessages(origin, copySite, copy, history);
-        SequenceSet needed = absent.minus(limits.findBeyondStreamLimits(absent, original.time()));
+        var limits = new ObsoleteMessages(originSite, origin, copySite, copy, history);
+        SequenceSet needed = absent.minus(limits.findBeyondStreamLimits(absent, original));
         if (needed.isEmpty()) {
             return needed;
         }
         LossRecord record = readRecord();
-        SequenceSet deleted = needed.minus(original.lost()).minus(record.kept());
-        Optional<Instant> restart = findUncomparedRestart(record);
-        if (restart.isPresent()) {
-            SequenceSet older = history.findAfter(copySite, id(), restart.get())
-                    .map(StoredMessage::sequence)
-                    .map(firstNewer -> deleted.upTo(firstNewer - 1))
-                    .orElse(deleted);
-            return needed.minus(deleted.minus(older)).minus(limits.findSuperseded(older));
+        SequenceSet unreported = needed.minus(original.lost());
+        SequenceSet unrecorded = unreported.minus(record.kept());
+        SequenceSet deleted = findProvenDeleted(unrecorded, record);
+        SequenceSet possible = needed.minus(deleted);
+        try {
+            return possible.minus(limits.findSuperseded(unreported.minus(deleted), lastShared));
+        } catch (QueryFault e) {
+            if (!deleted.equals(unrecorded)) {
+                throw e;
+            }
+            return possible; // All were recorded or reported, and a failed attempt to release them must not hide that.
         }
-        return needed.minus(deleted);
+    }
+
+    /** Returns those of these messages that the leader had, and that no restart can have taken. */
+    private SequenceSet findProvenDeleted(SequenceSet absent, LossRecord record) throws QueryFault {
+        Optional<Instant> restart = findUncomparedRestart(record);
+        if (restart.isEmpty()) {
+            return absent;
+        }
+        return history.findAfter(copySite, id(), restart.get())
+                .map(firstNewer -> absent.from(firstNewer.sequence()))
+                .orElse(SequenceSet.EMPTY);
     }
 
     /** An origin that has lost its newest messages gives their sequences to others, which its mirror skips. */

@@ -35,6 +35,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -47,6 +49,7 @@ public class ModelSites extends SimulatedSites {
     public static final StreamId ORDERS = new StreamId("APP", "ORDERS");
     public static final StreamId SETTINGS = new StreamId("OPS", "KV_SETTINGS");
     public static final StreamId JOBS = new StreamId("APP", "JOBS");
+    public static final StreamId FILES = new StreamId("APP", "OBJ_FILES");
     public static final List<StreamId> STREAMS = List.of(ORDERS, SETTINGS, JOBS);
 
     /** Sites whose servers are down, with what they have stored. */
@@ -72,6 +75,12 @@ public class ModelSites extends SimulatedSites {
     /** The messages of ORDERS that the servers of east report as lost. */
     public SequenceSet reportedLost = SequenceSet.EMPTY;
 
+    /** The subjects of the messages for which a test names one. */
+    private final Map<Instant, String> subjects = new TreeMap<>();
+
+    /** For each message that describes an object, the subject of its chunks. */
+    private final Map<Instant, String> describedChunks = new TreeMap<>();
+
     /** Whether a request to remove messages succeeds without an effect. */
     public boolean ignoresRemovals;
 
@@ -89,6 +98,9 @@ public class ModelSites extends SimulatedSites {
 
     /** The steps that the servers refuse. */
     public Predicate<StreamAction> rejects = action -> false;
+
+    /** Runs when a listing of subjects has found its end, and has not read a message yet. */
+    public Consumer<SiteName> duringListing = site -> {};
 
     public StepHook hook = step -> {};
     /** The topology of the plan that is being applied. */
@@ -154,6 +166,17 @@ public class ModelSites extends SimulatedSites {
         IntStream.range(0, count).forEach(i -> publish(site, id));
     }
 
+    public void publish(SiteName site, StreamId id, String subject) {
+        publish(site, id);
+        subjects.put(now(), subject);
+    }
+
+    /** Stores the description of an object in FILES. */
+    public void describeObject(SiteName site, String name, String chunks) {
+        publish(site, FILES, name);
+        describedChunks.put(now(), chunks);
+    }
+
     /** Lets each consumer that is not paused receive and acknowledge its next message. */
     public void consume(SiteName site, StreamId id) {
         find(site, id)
@@ -205,7 +228,7 @@ public class ModelSites extends SimulatedSites {
         pause(Duration.ofMillis(1));
         restarts.put(site, now());
         reportedLost = SequenceSet.EMPTY;
-        LongStream.of(lost).forEach(get(site, ORDERS).messages::remove);
+        LongStream.of(lost).forEach(sequence -> get(site, ORDERS).messages.remove(sequence));
     }
 
     /** Takes the last sequences of a stream, which it then uses again, as after a power failure. */
@@ -245,14 +268,53 @@ public class ModelSites extends SimulatedSites {
     @Override
     Map<StreamId, ReplicaProcesses> describeProcesses(SiteName site) {
         Optional<Instant> restart = Optional.ofNullable(restarts.get(site));
-        return Map.of(ORDERS, new ReplicaProcesses(Set.of("1 " + restart, "2 " + restart), "1 " + restart, restart));
+        var processes = new ReplicaProcesses(Set.of("1 " + restart, "2 " + restart), "1 " + restart, restart);
+        return Map.of(ORDERS, processes, FILES, processes);
     }
 
     @Override
     public StoredSequences readSequences(SiteName site, StreamId id) {
         StoredSequences listed = super.readSequences(site, id);
         SequenceSet lost = site.equals(EAST) && id.equals(ORDERS) ? reportedLost : SequenceSet.EMPTY;
-        return new StoredSequences(listed.stored(), lost, listed.lastSequence(), listed.time());
+        return new StoredSequences(listed.stored(), lost, listed.lastSequence(), listed.usage(), listed.time());
+    }
+
+    @Override
+    public void listSubjects(SiteName site, StreamId id, long first, long last, ObjLongConsumer<String> action) {
+        List<Long> sequences = List.copyOf(
+                get(site, id).messages.subMap(first, true, last, true).keySet());
+        duringListing.accept(site);
+        for (long sequence : sequences) {
+            Optional.ofNullable(get(site, id).messages.get(sequence))
+                    .ifPresent(message -> action.accept(subjects.getOrDefault(message, ""), sequence));
+        }
+    }
+
+    @Override
+    public boolean hasMessagesAfter(SiteName site, StreamId id, String subject, long sequence, long count) {
+        return get(site, id).messages.tailMap(sequence, false).values().stream()
+                        .filter(message -> subjects.getOrDefault(message, "").equals(subject))
+                        .count()
+                >= count;
+    }
+
+    @Override
+    public Map<String, String> listChunksByObject(SiteName site, StreamId store) {
+        var chunks = new TreeMap<String, String>();
+        get(site, store).messages.values().stream()
+                .filter(describedChunks::containsKey)
+                .forEach(message -> chunks.put(subjects.get(message), describedChunks.get(message)));
+        return chunks;
+    }
+
+    @Override
+    public SequenceSet listFormerObjectNames(SiteName site, StreamId store) {
+        var seen = new HashSet<String>();
+        return SequenceSet.of(get(site, store).messages.descendingMap().entrySet().stream()
+                .filter(message -> describedChunks.containsKey(message.getValue()))
+                .filter(message -> !seen.add(describedChunks.get(message.getValue())))
+                .mapToLong(Map.Entry::getKey)
+                .sorted());
     }
 
     @Override

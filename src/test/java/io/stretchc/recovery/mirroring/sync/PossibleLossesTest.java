@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring.sync;
 
 import static io.stretchc.recovery.mirroring.simulate.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.simulate.ModelSites.FILES;
 import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,12 +23,15 @@ import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.mirroring.status.MirroringAssessment;
 import io.stretchc.recovery.mirroring.status.MirroringProblem;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PossibleLossesTest {
@@ -197,10 +201,7 @@ class PossibleLossesTest {
         sites.restart(WEST);
         operator.saveCheckpoint();
         sites.publish(EAST, ORDERS);
-        sites.lose(EAST);
-        operator.apply(operator.planWithout(EAST));
-        sites.bringBack(EAST);
-        operator.primary = WEST;
+        failOverAndBringBack();
     }
 
     @Test
@@ -218,6 +219,197 @@ class PossibleLossesTest {
         operator.apply(operator.plan().withStages(List.of(stage)));
 
         assertThat(sequencesIn(WEST)).containsExactly(1L, 2L, 4L, 5L);
+    }
+
+    @Test
+    void interruptedRollingRestartProvesNoDeletion() throws StretchcException {
+        mirrorFiveMessages();
+        Plan restart = new ModelSitePlanner(sites, operator.topology())
+                .planOf(EAST, List.of(new ConfigureServer(new ServerName("east_1"), List.of(), /* restart= */ true)));
+        var stage =
+                new Stage(new StepId("restart"), Stage.Kind.CHANGE_SITE, SiteView.of(EAST, operator.roles()), restart);
+        ModelOperator.Saved plan = operator.plan().withStages(List.of(stage));
+        sites.hook = step -> {
+            sites.restart(EAST, 3);
+            sites.hook = later -> {};
+            throw ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, "the site has lost its power");
+        };
+
+        assertThatThrownBy(() -> operator.apply(plan)).hasMessageContaining("lost its power");
+
+        assertIsKept();
+    }
+
+    @Test
+    void failbackDiscardsAValueThatTheRestartedPrimaryHasOverwritten() throws StretchcException {
+        failOverWithKeys(1);
+        sites.publish(WEST, ORDERS, "a");
+        sites.deleteMessages(WEST, 1);
+        sites.restart(WEST);
+
+        operator.settle();
+
+        assertThat(sequencesIn(EAST)).isEqualTo(sequencesIn(WEST)).doesNotContain(1L);
+    }
+
+    @Test
+    void failbackDiscardsAValueWhoseKeyIsOverwrittenDuringEachListing() throws StretchcException {
+        failOverWithKeys(1);
+        sites.publish(WEST, ORDERS, "a");
+        sites.deleteMessages(WEST, 1);
+        sites.restart(WEST);
+        sites.duringListing = site -> {
+            sites.deleteLastMessage(WEST, ORDERS);
+            sites.publish(WEST, ORDERS, "a");
+        };
+
+        operator.settle();
+
+        assertThat(sequencesIn(EAST)).isEqualTo(sequencesIn(WEST)).doesNotContain(1L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, b", "2, a"})
+    void failbackKeepsAValueThatThePrimaryHasNotDisplaced(int history, String key) throws StretchcException {
+        failOverWithKeys(history);
+        sites.publish(WEST, ORDERS, key);
+        sites.restart(WEST, 1);
+
+        assertThatThrownBy(operator::settle).hasMessageContaining("last copy of 1 message (sequence 1)");
+    }
+
+    /** With a history, the tail has a value of the first key, which the new primary never had. */
+    private void failOverWithKeys(int history) throws StretchcException {
+        operator.entries = List.of("{ name: ORDERS, account: APP, subjects: [\"orders.>\"], max_msgs_per_subject: %s }"
+                .formatted(history));
+        operator.settle();
+        sites.publish(EAST, ORDERS, "a");
+        sites.publish(EAST, ORDERS, "b");
+        operator.saveCheckpoint();
+        sites.publish(EAST, ORDERS, history > 1 ? "a" : "c");
+        failOverAndBringBack();
+    }
+
+    private void failOverAndBringBack() throws StretchcException {
+        sites.lose(EAST);
+        operator.apply(operator.planWithout(EAST));
+        sites.bringBack(EAST);
+        operator.primary = WEST;
+    }
+
+    @Test
+    void failbackDiscardsAnObjectThatTheRestartedPrimaryHasReplaced() throws StretchcException {
+        failOverWithAnObject();
+        sites.publish(WEST, FILES, "new chunks");
+        sites.describeObject(WEST, "report", "new chunks");
+        restartWestWithout(1L, 2L);
+
+        operator.settle();
+
+        assertThat(sites.get(EAST, FILES).messages).isEqualTo(sites.get(WEST, FILES).messages);
+    }
+
+    @Test
+    void failbackDiscardsANameThatTheRestartedPrimaryHasChanged() throws StretchcException {
+        failOverWithAnObject();
+        sites.describeObject(WEST, "renamed", "chunks");
+        restartWestWithout(2L);
+
+        operator.settle();
+
+        assertThat(sites.get(EAST, FILES).messages).isEqualTo(sites.get(WEST, FILES).messages);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"report, chunks, 1 message", "renamed, chunks, 1 message", "other, other chunks, 2 messages"})
+    void failbackKeepsTheChunksOfAnObjectThatWasNotReplaced(String name, String chunks, String kept)
+            throws StretchcException {
+        failOverWithAnObject();
+        sites.describeObject(WEST, name, chunks);
+        restartWestWithout(1L, 2L);
+
+        assertThatThrownBy(operator::settle).hasMessageContaining("last copy of " + kept);
+    }
+
+    private void mirrorAnObject() throws StretchcException {
+        operator.entries = List.of("{ object: FILES, account: APP }");
+        operator.settle();
+        sites.publish(EAST, FILES, "chunks");
+        sites.describeObject(EAST, "report", "chunks");
+        operator.saveCheckpoint();
+    }
+
+    private void failOverWithAnObject() throws StretchcException {
+        mirrorAnObject();
+        sites.publish(EAST, FILES, "unmirrored chunks");
+        failOverAndBringBack();
+    }
+
+    private void restartWestWithout(Long... sequences) {
+        Stream.of(sequences).map(sites.get(WEST, FILES).messages::remove).forEach(sites.ledger::delete);
+        sites.restart(WEST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max_msgs: 5", "max_bytes: 5"})
+    void evictionBetweenTheObservationAndTheListingIsNoLoss(String limit) throws StretchcException {
+        mirrorFiveMessages(limit);
+        sites.restart(EAST, 1);
+        sites.publish(EAST, ORDERS);
+        PossibleLosses losses = observeLosses();
+        sites.publish(EAST, ORDERS);
+        sites.deleteMessages(EAST, 2);
+
+        assertThat(losses.findAll()).isEqualTo(SequenceSet.EMPTY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max_msgs: 5", "max_bytes: 5"})
+    void lossOfTheFirstMessagesAfterTheObservationOfAFullStreamIsNoEviction(String limit) throws StretchcException {
+        mirrorFiveMessages(limit);
+        sites.restart(EAST, 1);
+        sites.publish(EAST, ORDERS);
+        PossibleLosses losses = observeLosses();
+        sites.restart(EAST, 2, 3);
+
+        assertThat(losses.findAll().stream()).contains(2L, 3L);
+    }
+
+    private PossibleLosses observeLosses() throws StretchcException {
+        MirroredState state = sites.observe(operator.topology().sites());
+        return new PossibleLosses(
+                state,
+                EAST,
+                state.find(EAST, ORDERS).orElseThrow(),
+                WEST,
+                state.find(WEST, ORDERS).orElseThrow(),
+                sites);
+    }
+
+    @Test
+    void keptMessageIsReleasedOnceNewerOnesDisplaceIt() throws StretchcException {
+        mirrorFiveMessages("max_msgs_per_subject: 5");
+        sites.restart(EAST, 1);
+        assertIsKept();
+        sites.publish(EAST, ORDERS);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 3L, 4L, 5L, 6L);
+        assertThat(operator.warnings).isEmpty();
+    }
+
+    @Test
+    void repairOfALeaderReleasesTheDisplacedMessagesButNotALoss() throws StretchcException {
+        mirrorFiveMessages("max_msgs_per_subject: 4");
+        sites.deleteMessages(EAST, 1, 3);
+        sites.replicas.put(EAST, ReplicaAgreement.LEADER_INCOMPLETE);
+        operator.saveCheckpoint();
+        sites.replicas.clear();
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 3L, 4L, 5L);
     }
 
     private void assertIsKept() throws StretchcException {
