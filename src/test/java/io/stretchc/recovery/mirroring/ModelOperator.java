@@ -34,11 +34,13 @@ public final class ModelOperator {
             "{ name: JOBS, account: APP, subjects: [\"jobs.>\"], retention: workqueue, mirroring: false }";
     public static final List<String> ENTRIES = List.of(ORDERS_ENTRY, SETTINGS_ENTRY, JOBS_ENTRY);
     private static final Map<List<Object>, MirroredTopology> TOPOLOGIES = new ConcurrentHashMap<>();
+    private static final String MOVE_COMMAND = "move_clients: [move-clients, \"{site}\"]";
     private static final int MAX_PLANS = 4;
 
     public final ModelSites sites;
     public SiteName primary = EAST;
     public List<String> entries = ENTRIES;
+    public boolean hasMoveCommand = true;
     public List<String> warnings = List.of();
 
     /** A plan, with the topology and the journal that {@code apply} keeps beside it. */
@@ -79,6 +81,7 @@ public final class ModelOperator {
         var copy = new ModelOperator(others);
         copy.primary = primary;
         copy.entries = entries;
+        copy.hasMoveCommand = hasMoveCommand;
         return copy;
     }
 
@@ -87,9 +90,14 @@ public final class ModelOperator {
     }
 
     static MirroredTopology topologyOf(SiteName primary, List<String> entries) {
+        return topologyOf(primary, entries, MOVE_COMMAND);
+    }
+
+    private static MirroredTopology topologyOf(SiteName primary, List<String> entries, String moveClients) {
         return TOPOLOGIES.computeIfAbsent(
-                List.of(primary, entries),
-                key -> MirroredTopology.of(Topologies.read("""
+                List.of(primary, entries, moveClients),
+                key -> MirroredTopology.of(
+                                Topologies.read("""
                 format: 1
                 cluster:
                   name: SHOP
@@ -97,7 +105,7 @@ public final class ModelOperator {
                   mirroring:
                     primary: %s
                     authorization: { user: link, password: { env: LINK_PASSWORD } }
-                    move_clients: [move-clients, "{site}"]
+                    %s
                 defaults: { store_dir: /var/lib/nats }
                 sites:
                   - { name: east, servers: [{ name: east_1, host: e1.example.net }] }
@@ -107,12 +115,12 @@ public final class ModelOperator {
                   - { name: APP, users: [{ user: app, password: { env: APP_PASSWORD } }] }
                   - { name: OPS, users: [{ user: ops, password: { env: OPS_PASSWORD } }] }
                 streams: [%s]
-                """.formatted(primary, String.join(", ", entries))))
+                """.formatted(primary, moveClients, String.join(", ", entries))))
                         .orElseThrow());
     }
 
     public MirroredTopology topology() {
-        return topologyOf(primary, entries);
+        return topologyOf(primary, entries, hasMoveCommand ? MOVE_COMMAND : "");
     }
 
     public void changePrimary() {

@@ -17,12 +17,31 @@ import java.util.Optional;
 public record RenamedObjects(Sites sites, StageContext context) {
     /** Returns a warning for each store in which that has failed. It takes a request for each object. */
     public List<String> removeFormerNames() throws QueryFault {
-        List<StreamId> stores = context.declaredStreams().stream()
+        return sites.history().queryEach(listStores(), this::tryRemove).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Returns whether a store has a former name, or cannot be read. It takes a request for each object. */
+    public boolean mayHaveFormerNames() throws QueryFault {
+        List<StreamId> existing = listStores().stream()
+                .filter(store -> context.state().find(context.site(), store).isPresent())
+                .toList();
+        return sites.history().queryEach(existing, this::mayHaveFormerName).contains(true);
+    }
+
+    private boolean mayHaveFormerName(StreamId store) {
+        try {
+            return !sites.history().listFormerObjectNames(context.site(), store).isEmpty();
+        } catch (QueryFault e) {
+            return true;
+        }
+    }
+
+    private List<StreamId> listStores() {
+        return context.declaredStreams().stream()
                 .filter(declared -> declared.isMirrored() && declared.name().isObjectStore())
                 .map(StreamId::of)
-                .toList();
-        return sites.history().queryEach(stores, this::tryRemove).stream()
-                .flatMap(Optional::stream)
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import io.stretchc.recovery.mirroring.SitePlanner;
 import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.StreamOutlook;
+import io.stretchc.recovery.mirroring.opening.RenamedObjects;
 import io.stretchc.recovery.mirroring.stages.OriginContact;
 import io.stretchc.recovery.mirroring.state.SiteState;
 import io.stretchc.recovery.plan.Plan;
@@ -97,9 +98,10 @@ final class FailoverPlanner {
     }
 
     private MirroredPlanResult planAfterTakeover(StageContext primary) throws ApplyFailure, QueryFault {
-        // Nothing records whether the failover got as far as this, and the command is safe to repeat.
+        // Nothing records whether the failover got as far as this, and the stage is safe to repeat.
         if (primary.roles().isStandbyLost()
-                && !input.topology().mirroring().moveClients().isEmpty()) {
+                && (!input.topology().mirroring().moveClients().isEmpty()
+                        || new RenamedObjects(input.sites(), primary).mayHaveFormerNames())) {
             draft.add(Stage.Kind.MOVE_CLIENTS, primary.view());
         }
         if (primary.roles().isStandbyLost()) {

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.mirroring.stages;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.RoleChanges;
 import io.stretchc.recovery.mirroring.Sites;
 import io.stretchc.recovery.mirroring.Stage;
@@ -82,7 +82,7 @@ final class StageWork {
             case MOVE_CLIENTS -> {
                 sites.moveClients(stage.site());
                 // Writes come first, and this takes longer the more objects there are.
-                if (setup.plan().operation() == MirroredPlan.Operation.FAILOVER) {
+                if (completesFailover(stage)) {
                     var primary = new StageContext(setup.topology(), stage.view(), observations.lastSeen());
                     new RenamedObjects(sites, primary).removeFormerNames().forEach(warnings);
                 }
@@ -97,6 +97,15 @@ final class StageWork {
                 new StandbyStages(sites, run, warnings).createMirrors();
             }
         }
+    }
+
+    /** A failback moves the clients too, because the failover may not have got as far as that. */
+    private boolean completesFailover(Stage stage) {
+        SiteRoles planned = setup.plan().roles();
+        return stage.roles().isStandbyLost()
+                || (planned != null
+                        && planned.isStandbyLost()
+                        && planned.epoch() == stage.roles().epoch());
     }
 
     private List<String> checkOriginsAreSilent(StageContext context) throws ApplyFailure, QueryFault {
