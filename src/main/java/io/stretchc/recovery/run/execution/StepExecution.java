@@ -268,7 +268,12 @@ public final class StepExecution {
         Action action = step.action();
         boolean needsCall = action.is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
         boolean lacksReply = action.is(Trait.NEEDS_SUCCESSFUL_REPLY) && !calls.hasSucceeded();
-        return needsCall || lacksReply || mayStillBeRolledBack() || mayShowDeposedLeader();
+        return needsCall || lacksReply || mayStillBeRolledBack() || mayShowDeposedLeader() || isStillRestoring();
+    }
+
+    /** A restored stream shows before its transfer has ended, and a later step may delete the backup. */
+    private boolean isStillRestoring() {
+        return state == ExecutionState.CALLING && step.action().backup() != null;
     }
 
     /** A snapshot from before the reply to a step-down can show a leader that has stepped down since. */
