@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Formats the commands and the advice with which a person adds replicas, in the stages of {@link ScaleUp}. */
+/** Formats the commands and the advice with which an operator adds replicas, in the stages of {@link ScaleUp}. */
 public record ScaleCommands(ServerVersion version, StreamState stream) {
 
     /** The fewest replicas that keep a quorum without one of them. */

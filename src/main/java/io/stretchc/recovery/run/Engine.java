@@ -86,7 +86,7 @@ public final class Engine {
     private final ApplySession session;
     private final SplitBrainGuard splitBrainGuard;
     private final ClusterPoller poller;
-    /** The same list as {@link ApplySession#runningChains}. */
+    /** Is shared with {@link ApplySession#runningChains}. */
     private final List<StepChain> running = new ArrayList<>();
 
     /** The failures of the chains that are set aside. The first ends the run once the others of its group are done. */
