@@ -17,6 +17,12 @@ public final class ReturnedConsumerRun {
     /** The time of creation that the leader of the consumer reports. The snapshots have that of the deleted one. */
     public Instant createdAtLeader = CREATED;
 
+    /** Until this time, the consumer has no leader. */
+    public Instant electedAt = Instant.MIN;
+
+    /** How many further snapshots lack the consumer, because it has yet to come back. */
+    public int snapshotsWithout;
+
     public int waitingPulls;
     public int rejectedDeletions;
     public int deletionRequests;
@@ -30,8 +36,8 @@ public final class ReturnedConsumerRun {
             case "$JS.API.CONSUMER.DELETE.foo.session" -> Optional.of(delete());
             default -> Optional.empty();
         };
-        run.cluster().snapshotFilter =
-                snapshot -> isDeleted ? snapshot : StuckClusters.withFoo(snapshot, ReturnedConsumerRun::withConsumer);
+        run.cluster().snapshotFilter = snapshot ->
+                isDeleted || snapshotsWithout-- > 0 ? snapshot : StuckClusters.withFoo(snapshot, this::withConsumer);
     }
 
     public void hearDeletion(boolean isFollowed) {
@@ -52,8 +58,9 @@ public final class ReturnedConsumerRun {
         return isDeleted ? "{\"success\":true}" : "{\"error\":{\"code\":503,\"err_code\":10008}}";
     }
 
-    private static StreamState withConsumer(StreamState stream) {
-        ServerName leader = stream.live().leader();
+    private StreamState withConsumer(StreamState stream) {
+        ServerName leader =
+                run.cluster().now().isBefore(electedAt) ? null : stream.live().leader();
         ConsumerState.Live position = leader == null ? null : new ConsumerState.Live(leader, 0, 0, 0, 0, 0, 0);
         var consumer = new ConsumerState("session", /* durable= */ true, 0, "{}", stream.members(), position);
         return stream.with(stream.members(), List.of(consumer.createdAt(CREATED)), stream.live());

@@ -97,8 +97,8 @@ public final class ClusterPoller {
             checkSuspension();
         }
         session.lastObservationStartNanos = startNanos;
-        ClusterSnapshot snapshot = replicaWatch.addComparisons(
-                newGroups.excludeFrom(session.setup.cluster().look()));
+        ClusterSnapshot snapshot = replicaWatch.addComparisons(newGroups.excludeFrom(
+                session.setup.cluster().look(), session.setup.cluster().consumerDeletions()));
         isLockChecked = false;
         previous = latest;
         latest = snapshot;

@@ -2,6 +2,7 @@ package io.stretchc.recovery.run.watch;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ClusterSnapshot.Group;
+import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -53,9 +54,16 @@ public final class NewGroups {
         }
     }
 
-    /** Returns the next snapshot of the run without the new groups that have not settled yet. */
-    public ClusterSnapshot excludeFrom(ClusterSnapshot snapshot) {
-        Set<Group> recent = findRecent(snapshot);
+    /**
+     * Returns the next snapshot of the run without the new groups that have not settled yet.
+     *
+     * @param deletions the consumers that clients have deleted and not created again. One of these that appears is not new,
+     *     but has come back
+     */
+    public ClusterSnapshot excludeFrom(ClusterSnapshot snapshot, List<ConsumerDeletion> deletions) {
+        var recent = new HashSet<>(findRecent(snapshot));
+        deletions.forEach(
+                deletion -> recent.remove(new Group(deletion.account(), deletion.stream(), deletion.consumer())));
         if (recent.isEmpty()) {
             return snapshot;
         }

@@ -30,6 +30,17 @@ class ReturnedConsumersTest {
     }
 
     @Test
+    void aConsumerThatComesBackWithoutALeaderIsNotTakenForANewOne() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.snapshotsWithout = 1;
+        returned.electedAt = returned.run.cluster().now().plusSeconds(9);
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isEqualTo(1);
+    }
+
+    @Test
     void aConsumerThatAClientHasCreatedAgainUnheardIsKept() throws Exception {
         var returned = new ReturnedConsumerRun();
         returned.createdAtLeader = ReturnedConsumerRun.CREATED.plusMillis(1);

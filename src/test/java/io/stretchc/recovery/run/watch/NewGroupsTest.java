@@ -22,25 +22,30 @@ class NewGroupsTest {
 
     @Test
     void aNewConsumerWithoutALeaderCountsOnlyAfterTheGracePeriod() {
-        groups.excludeFrom(quiet);
+        groups.excludeFrom(quiet, List.of());
 
-        assertThat(consumers(groups.excludeFrom(withLeaderlessConsumer()))).isEmpty();
+        assertThat(consumers(groups.excludeFrom(withLeaderlessConsumer(), List.of())))
+                .isEmpty();
         run.cluster().passTime(NewGroups.GRACE_PERIOD);
-        assertThat(consumers(groups.excludeFrom(withLeaderlessConsumer()))).containsExactly("session");
+        assertThat(consumers(groups.excludeFrom(withLeaderlessConsumer(), List.of())))
+                .containsExactly("session");
     }
 
     @Test
     void aConsumerOfTheFirstSnapshotAlwaysCounts() {
-        assertThat(consumers(groups.excludeFrom(withLeaderlessConsumer()))).containsExactly("session");
+        assertThat(consumers(groups.excludeFrom(withLeaderlessConsumer(), List.of())))
+                .containsExactly("session");
     }
 
     @Test
     void aNewStreamWithoutALeaderCountsAsSoonAsItHasAMessage() {
         var job = new StreamId("APP", "job");
-        groups.excludeFrom(quiet);
+        groups.excludeFrom(quiet, List.of());
 
-        assertThat(job.in(groups.excludeFrom(withLeaderlessStream(job, 0)))).isEmpty();
-        assertThat(job.in(groups.excludeFrom(withLeaderlessStream(job, 1)))).isPresent();
+        assertThat(job.in(groups.excludeFrom(withLeaderlessStream(job, 0), List.of())))
+                .isEmpty();
+        assertThat(job.in(groups.excludeFrom(withLeaderlessStream(job, 1), List.of())))
+                .isPresent();
     }
 
     private ClusterSnapshot withLeaderlessConsumer() {
