@@ -94,6 +94,11 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
     }
 
     @Override
+    public List<String> rebalance(Scenario.Rebalance scenario) {
+        return scenario.words();
+    }
+
+    @Override
     public List<String> start(Scenario.Start scenario) {
         SiteName down = scenario.site();
         return down == null ? List.of() : List.of("--unavailable", down.text());

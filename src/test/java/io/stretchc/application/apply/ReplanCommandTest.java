@@ -23,6 +23,7 @@ class ReplanCommandTest {
         "recover, stretchc plan --lost us prod.yaml -o plan.yaml",
         "bridge, stretchc plan --unavailable us prod.yaml -o plan.yaml",
         "converge, stretchc plan prod.yaml -o plan.yaml",
+        "rebalance, stretchc plan --rebalance prod.yaml -o plan.yaml",
         "restore-same-names, stretchc plan --same-names --rebuild us prod.yaml -o plan.yaml"
     })
     void aStalePlanIsCreatedAgainWithPlainPlanWhereThatHasTheOptions(String scenario, String command) {
