@@ -147,10 +147,10 @@ record PlanSelection(
                 .anyMatch(condition -> !condition.holds(input.snapshot()));
     }
 
-    /** The plan keeps its own steps, so a stream that only the new plan would rebalance is not at risk. */
+    /** The plan keeps its own steps, so a stream whose replicas only the new plan would rebalance is not at risk. */
     private void checkDataAtRisk(Plan present) throws ApplyFailure {
-        Set<StreamId> untouched = findStreams(present.steps().stream());
-        untouched.removeAll(findStreams(plan.steps().stream()));
+        Set<StreamId> untouched = findStreams(present.steps().stream().filter(PlanSelection::mayRiskData));
+        untouched.removeAll(findStreams(plan.steps().stream().filter(PlanSelection::mayRiskData)));
         Risks risks = Risks.ofNewPlan(present)
                 .forStreams(stream -> !untouched.contains(stream))
                 .withSteps(plan.steps());
@@ -158,6 +158,11 @@ record PlanSelection(
         if (!excesses.isEmpty()) {
             throw refusal.ofDifferences(excesses);
         }
+    }
+
+    private static boolean mayRiskData(Step step) {
+        Action action = step.action();
+        return !action.is(Trait.WAITS) && action.phase() != Action.Phase.TRANSFER_LEADER;
     }
 
     /**

@@ -28,6 +28,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.risk.MemoryLosses;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -141,6 +142,24 @@ class DataAtRiskTest {
             assertThat(PlanSummary.dataAtRisk(stored, Screen.FILE)).containsPattern("APP/cache .* only in memory");
             checkStart(stored, input(withCache(inMemory("us_3"))));
         }
+    }
+
+    @Test
+    void aRebalancingKeepsItsApprovalIfOnlyANewPlanWouldMoveAnInterestStream() throws Exception {
+        ClusterFixture cluster = Tenants.healthy("2.12.15");
+        ClusterFixture.Stream events = cluster.stream("foo");
+        events.retention = "interest";
+        events.leader = "us_1";
+        events.placement = List.of();
+        Plan plan = plan(cluster, new Scenario.Rebalance());
+        for (String name : List.of("a", "b", "c")) {
+            Tenants.add(cluster, name, "emea_1", "us_1", "us_2").placement = List.of("ha:1");
+        }
+
+        assertThat(LostSite.ids(plan)).contains("lead-APP-foo");
+        assertThat(plan.consumers()).isEmpty();
+        assertThat(plan(cluster, new Scenario.Rebalance()).consumers()).isNotEmpty();
+        checkStart(plan, input(cluster));
     }
 
     @Test
