@@ -92,11 +92,15 @@ final class DamagedReplicaIT {
             assertThat(backup.code()).as("%s", backup).isEqualTo(3);
             assertThat(home.resolve("backup/APP/" + STREAM)).doesNotExist();
 
-            assertSucceeds(cluster.plan());
+            CommandRun planned = cluster.plan();
+            assertSucceeds(planned);
+            assertThat(planned.err()).contains("It deploys no change of the topology");
             assertThat(cluster.lastPlan().consumers()).isEmpty();
             assertThat(cluster.lastPlan().losses())
                     .allMatch(loss -> loss.impact().keepsAllMessages());
-            assertSucceeds(cluster.applyLastPlan());
+            CommandRun applied = cluster.applyLastPlan();
+            assertSucceeds(applied);
+            assertThat(applied.err()).contains("This plan only repaired");
 
             assertSucceeds(cluster.query("verify"));
             assertThat(cluster.findUnreadable(STREAM, OLD_MESSAGES)).isEmpty();

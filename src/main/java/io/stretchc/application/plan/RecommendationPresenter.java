@@ -20,6 +20,7 @@ import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.diagnosis.Decision;
 import io.stretchc.recovery.plan.diagnosis.LossAdvice;
 import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import java.util.List;
@@ -83,6 +84,15 @@ public record RecommendationPresenter(
 
     @Override
     public PlanResult plan(LiveTopology topology, PlanInput input) {
+        PlanResult result = select(topology, input);
+        if (result instanceof PlanResult.Planned planned
+                && PlanGoal.of(planned.plan()).onlyRepairs()) {
+            console.say("This plan only repairs. It deploys no change of the topology; plan again for those.");
+        }
+        return result;
+    }
+
+    private PlanResult select(LiveTopology topology, PlanInput input) {
         Set<String> unreachableHosts = topology.hosts()
                 .<Set<String>>map(hosts -> hosts.inventory().unreachable().keySet())
                 .orElse(Set.of());

@@ -94,6 +94,11 @@ public final class PlanGoal {
         return step.action().restartedServer() != null && step.before().isEmpty();
     }
 
+    /** Returns whether the plan repairs streams, and leaves every change of the topology to the next one. */
+    public boolean onlyRepairs() {
+        return scenario instanceof Scenario.Refill;
+    }
+
     /** Returns the servers that can be stopped after the plan. */
     public List<ServerName> drainedServers() {
         return scenario.relieved();
