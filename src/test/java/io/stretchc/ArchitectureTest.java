@@ -190,8 +190,7 @@ class ArchitectureTest {
         slices().matching(ROOT + ".(**)")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(
-                        belongToAnyOf(Planner.class), resideInAnyPackage(in("recovery.plan"), in("recovery.repair")))
+                .ignoreDependency(belongToAnyOf(Planner.class), resideInAPackage(in("recovery.plan")))
                 .ignoreDependency(belongToAnyOf(Engine.class), resideInAPackage(in("recovery.run")))
                 .ignoreDependency(
                         belongToAnyOf(TextPlan.class, MarkdownPlan.class, HtmlPlan.class, ShellPlan.class),

@@ -19,6 +19,7 @@ import io.stretchc.render.plan.TextPlanLosses;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Renders a plan as plain text: the summary, the changes, the data at risk, the warnings, the steps and the apply
@@ -134,6 +135,8 @@ public record TextPlan(Screen screen, TextLines text) {
         if (detail != StepDetail.COUNT || !plan.scenario().changesTopology()) {
             addParagraph(plan.strategy().reason());
         }
+        Optional<String> repairs = detail == StepDetail.FULL ? Defects.announce(plan) : Defects.announceBriefly(plan);
+        repairs.ifPresent(this::addParagraph);
         switch (detail) {
             case COUNT -> addDetailsCommand(view);
             case GROUPS -> addTitles(StepGroup.groupAll(plan), view);
@@ -155,7 +158,6 @@ public record TextPlan(Screen screen, TextLines text) {
 
     /** A step that is similar to an earlier one refers to it for its reason, conditions and undo. */
     private void addStepsInFull(PlanView view) {
-        Defects.announce(view.plan()).ifPresent(this::addParagraph);
         addParagraph(PlanDescriptions.CONTEXTS_NOTE);
         text.add("\n");
         var firstNumberByKey = new LinkedHashMap<Object, Integer>();

@@ -89,14 +89,15 @@ public final class PlanCodec {
         return plan.limits() == null ? FORMAT_WITHOUT_LIMITS : FORMAT;
     }
 
-    /** Formats the plan as JSON, with the keys of the YAML file. */
+    /** Formats the plan as JSON, with the keys of the YAML file and the repairs that it can make. */
     public String json(Plan plan) {
         return json(plan, id(plan));
     }
 
     /** Formats the plan as JSON under the given id. A migrated plan keeps the id of its file. */
     public String json(Plan plan, String id) {
-        return PlanFormat.recordToJson(plan, formatOf(plan), id);
+        return PlanFormat.toJson(
+                PlanFormat.withRepairs(PlanFormat.recordToTree(plan, formatOf(plan), id), List.of(plan)));
     }
 
     /**

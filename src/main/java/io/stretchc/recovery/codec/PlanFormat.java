@@ -3,6 +3,7 @@ package io.stretchc.recovery.codec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.CanonicalYaml;
@@ -11,6 +12,7 @@ import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.TreeSet;
 
 /** What the files of all kinds of plans have in common. */
@@ -46,14 +49,20 @@ public final class PlanFormat {
         return TITLE_LINE + "format: " + format + "\nid: \"" + id + "\"\n";
     }
 
-    public static String recordToJson(Object plan, int format, String id) {
-        return toJson(recordToTree(plan, format, id));
-    }
-
     public static ObjectNode recordToTree(Object plan, int format, String id) {
         ObjectNode tree =
                 JsonNodeFactory.instance.objectNode().put("format", format).put("id", id);
         tree.setAll(MAPPER.toTree(plan));
+        return tree;
+    }
+
+    /** Adds the repairs that runs of these plans can make. They depend on the program, so no plan file has them. */
+    public static ObjectNode withRepairs(ObjectNode tree, List<Plan> plans) {
+        ArrayNode repairs = tree.putArray("repairs");
+        plans.stream()
+                .flatMap(plan -> Defects.summarize(plan).stream())
+                .distinct()
+                .forEach(repairs::add);
         return tree;
     }
 

@@ -16,6 +16,7 @@ import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.converge.ConvergePlanner;
 import io.stretchc.recovery.plan.converge.StrandedChangePlanner;
+import io.stretchc.recovery.plan.diagnosis.RepairSelector;
 import io.stretchc.recovery.plan.failback.HomePlanner;
 import io.stretchc.recovery.plan.failback.ReadmitPlanner;
 import io.stretchc.recovery.plan.failback.RestorePlanner;
@@ -27,12 +28,9 @@ import io.stretchc.recovery.plan.hosts.StartPlanner;
 import io.stretchc.recovery.plan.maintenance.EvacuatePlanner;
 import io.stretchc.recovery.plan.maintenance.PurgePlanner;
 import io.stretchc.recovery.plan.maintenance.RebalancePlanner;
-import io.stretchc.recovery.plan.maintenance.RefillPlanner;
-import io.stretchc.recovery.plan.maintenance.RepairPlanner;
 import io.stretchc.recovery.plan.maintenance.ReplacePlanner;
 import io.stretchc.recovery.plan.maintenance.StalePeers;
 import io.stretchc.recovery.plan.maintenance.UpgradePlanner;
-import io.stretchc.recovery.repair.defects.Defects;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -173,20 +171,10 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
 
     @Override
     public PlanResult refill(Scenario.Refill scenario) {
-        PlanningContext context = contextForCluster();
-        List<RefillPlanner.Target> leadersBehind = RefillPlanner.Target.ofLeadersBehind(context);
         return planIfAllowed(
                 Purpose.NO_STREAM_MOVES,
-                context,
-                () -> leadersBehind.isEmpty()
-                        ? createRepairPlanner(contextWithRunningNames())
-                        : new RefillPlanner(context, scenario, leadersBehind));
-    }
-
-    private static RepairPlanner createRepairPlanner(PlanningContext context) {
-        return Defects.findPlannedRepair(context)
-                .map(repair -> repair.planner().get())
-                .orElseGet(() -> new RepairPlanner(context));
+                contextForCluster(),
+                () -> RepairSelector.createPlanner(contextWithRunningNames()));
     }
 
     @Override

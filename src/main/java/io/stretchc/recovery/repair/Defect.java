@@ -40,18 +40,22 @@ public abstract class Defect {
     }
 
     private final RepairKind kind;
-    private final String treatment;
+    private final Treatment treatment;
     private final Duration delay;
 
     /**
      * @param wireName the name of the repair in journals, which never changes; defects with the same remedy may share it
-     * @param treatment what the repair does, to follow the words "apply may also"
      * @param delay see {@link #delay}
      */
-    protected Defect(String wireName, String treatment, Duration delay) {
+    protected Defect(String wireName, Treatment treatment, Duration delay) {
         this.kind = new RepairKind(wireName);
         this.treatment = treatment;
         this.delay = delay;
+    }
+
+    /** Creates a defect whose treatment takes so few words that it is its own summary. */
+    protected Defect(String wireName, String treatment, Duration delay) {
+        this(wireName, Treatment.of(treatment, treatment), delay);
     }
 
     /** Creates a defect that only a plan of its own repairs. */
@@ -101,7 +105,11 @@ public abstract class Defect {
     }
 
     public final String treatment() {
-        return treatment;
+        return treatment.details();
+    }
+
+    public final List<String> summary() {
+        return treatment.summary();
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.repair;
 
-import io.stretchc.recovery.plan.maintenance.RepairPlanner;
+import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import java.util.function.Supplier;
 
 /**
@@ -9,9 +9,11 @@ import java.util.function.Supplier;
  * @param cause the impact and what the detector has checked, in sentences
  * @param planner creates the planner that adds its steps
  */
-public record PlannedRepair(Urgency urgency, String cause, Supplier<RepairPlanner> planner) {
+public record PlannedRepair(Urgency urgency, String cause, Supplier<AbstractScenarioPlanner> planner) {
     /** When plain {@code plan} chooses the repair. */
     public enum Urgency {
+        /** Before anything else, even a failover, because each write can make the loss greater. */
+        IMMEDIATE,
         /** Before a failback and any change of the topology. */
         BEFORE_CHANGES,
         /** Only if there is no other work, because every other plan makes this repair too. */

@@ -49,7 +49,9 @@ class SchemaTest {
                 "Plan",
                 "A plan that stretchc plan creates from a topology and a snapshot. The file is canonical: the same plan always has"
                         + " the same bytes, and a file in any other form is rejected. stretchc show --format json has the same keys.");
-        schema.putAll(object(Plan.class, head, Map.of()));
+        Map<String, Object> plan = object(Plan.class, head, Map.of("repairs", repairs()));
+        ((List<?>) Objects.requireNonNull(plan.get("required"))).remove("repairs");
+        schema.putAll(plan);
         schema.put("definitions", definitions);
 
         mustHold("schema/plan.schema.json", schema);
@@ -68,11 +70,21 @@ class SchemaTest {
         var kind = new LinkedHashMap<String, Object>();
         kind.put("description", "Only in JSON. It is converge if both sites have the whole topology afterwards.");
         kind.put("enum", List.of(MirroredPlanCodec.CONVERGE, MirroredPlanCodec.PARTIAL));
-        Map<String, Object> plan = object(MirroredPlan.class, head, Map.of("kind", kind));
-        ((List<?>) Objects.requireNonNull(plan.get("required"))).remove("kind");
+        var onlyInJson = new LinkedHashMap<String, Object>();
+        onlyInJson.put("kind", kind);
+        onlyInJson.put("repairs", repairs());
+        Map<String, Object> plan = object(MirroredPlan.class, head, onlyInJson);
+        ((List<?>) Objects.requireNonNull(plan.get("required"))).removeAll(onlyInJson.keySet());
         schema.putAll(plan);
         schema.put("definitions", definitions);
         mustHold("schema/mirrored-plan.schema.json", schema);
+    }
+
+    private static Map<String, Object> repairs() {
+        return with(
+                with(type("array"), "items", type("string")),
+                "description",
+                "Only in JSON. What apply may also do if the cluster is stuck, in a few words each.");
     }
 
     private static Map<String, Object> planId() {

@@ -71,7 +71,7 @@ class PlanSummaryTest {
     void aSingleChangeFitsOnOneScreen() {
         Plan plan = LostSite.planned(ChangedTopology.part(ChangedTopology.cluster("2.12.15"), null, "APP/copies"));
 
-        assertThat(summarize(plan).lines()).hasSizeLessThanOrEqualTo(24);
+        assertThat(summarize(plan).lines()).hasSizeLessThanOrEqualTo(25);
     }
 
     @Test

@@ -12,12 +12,14 @@ import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.codec.PlanFormat;
 import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.plan.Plan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes the plan files of mirrored clusters; see {@code schema/mirrored-plan.schema.json}. They have the header
@@ -50,7 +52,10 @@ public final class MirroredPlanCodec {
     public static String json(Saved saved) {
         ObjectNode tree = PlanFormat.recordToTree(saved.plan(), FORMAT, saved.id());
         tree.put("kind", saved.plan().deploysTopology() ? CONVERGE : PARTIAL);
-        return PlanFormat.toJson(tree);
+        List<Plan> sitePlans = saved.plan().stages().stream()
+                .flatMap(stage -> Stream.ofNullable(stage.plan()))
+                .toList();
+        return PlanFormat.toJson(PlanFormat.withRepairs(tree, sitePlans));
     }
 
     /** Returns whether a stream that supports marks begins with such a plan. It is left where it was. */

@@ -144,8 +144,8 @@ public final class ScenarioSelector {
                         () -> Optional.of(new PlanResult.Refused(diagnosis.unmetPreconditions()))),
                 new Row(
                         DecisionRule.STALE_STREAM_LEADER,
-                        () -> !diagnosis.streamsWithStaleLeader().isEmpty(),
-                        () -> Optional.of(refill())),
+                        () -> needsRepair(Urgency.IMMEDIATE),
+                        () -> plannedRepair().map(repair -> propose(repair.cause(), new Scenario.Refill()))),
                 new Row(
                         DecisionRule.REPLACEMENT_RUNS,
                         () -> !diagnosis.replacedPeers().isEmpty(),
@@ -231,8 +231,7 @@ public final class ScenarioSelector {
      * lost: the failover or the rest of it, and once that is complete, the changes of the topology.
      */
     public PlanResult planWithout(SiteName scope) {
-        if (!diagnosis.streamsWithStaleLeader().isEmpty()
-                && diagnosis.unreachablePeers().isEmpty()) {
+        if (needsRepair(Urgency.IMMEDIATE) && diagnosis.unreachablePeers().isEmpty()) {
             return plan(new Scenario.Refill());
         }
         PlanResult failover = planPermanentLoss(scope);
@@ -243,7 +242,7 @@ public final class ScenarioSelector {
         }
         PlanResult change = planChangeOrUpgrade(findLostServers(scope));
         boolean isRepairNext =
-                change instanceof PlanResult.Planned ? needsRepair(Urgency.BEFORE_CHANGES) : needsRepair();
+                needsRepair() && !(change instanceof PlanResult.Planned && needsRepair(Urgency.WHEN_IDLE));
         if (isRepairNext && plan(new Scenario.Refill()) instanceof PlanResult.Planned repair) {
             return repair;
         }
@@ -481,13 +480,6 @@ public final class ScenarioSelector {
                         Messages.format("Server `%s` is unreachable, and its configuration is to change.", stranded),
                         planned))
                 : Optional.empty();
-    }
-
-    private Recommendation refill() {
-        return propose(
-                "Data is at risk: a replica has messages that its stream leader lacks."
-                        + " The plan makes that replica the leader.",
-                new Scenario.Refill());
     }
 
     private Recommendation finishReplacement() {

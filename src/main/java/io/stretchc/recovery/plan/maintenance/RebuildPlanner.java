@@ -9,7 +9,6 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.ReplicaReplacements;
-import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.ConsumerGrowth;
 import io.stretchc.recovery.plan.builder.DamagedStreams;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -130,9 +129,7 @@ public final class RebuildPlanner extends RepairPlanner {
 
     @Override
     protected PlanResult buildSteps() {
-        return hasOwnRepair()
-                ? super.buildSteps()
-                : new RefillPlanner(context, new Scenario.Refill(), findRefillable()).plan();
+        return hasOwnRepair() ? super.buildSteps() : new RefillPlanner(context, findRefillable()).plan();
     }
 
     @Override

@@ -62,16 +62,11 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
      */
     public record Target(StreamAssessment stream, ServerName source, List<ServerName> lagging) {
 
-        /** Returns the streams whose leader is behind a follower. */
-        public static List<Target> ofLeadersBehind(PlanningContext context) {
-            return context.streams(StreamAssessment::isLeaderBehind)
-                    .map(stream -> new Target(
-                            stream,
-                            stream.serverAheadOfLeader(),
-                            context.filterReachable(stream.peers()).stream()
-                                    .filter(peer -> lastSequenceOn(peer, stream) < stream.lastSequence())
-                                    .toList()))
+        public static Target ofLeaderBehind(StreamAssessment stream, PlanningContext context) {
+            List<ServerName> lagging = context.filterReachable(stream.peers()).stream()
+                    .filter(peer -> lastSequenceOn(peer, stream) < stream.lastSequence())
                     .toList();
+            return new Target(stream, stream.serverAheadOfLeader(), lagging);
         }
 
         static Target ofDamage(StreamAssessment stream, ReplicaDamage damage) {
@@ -83,8 +78,8 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
     private final List<StreamAssessment> streams;
     private final NavigableSet<ServerName> laggingServers = new TreeSet<>();
 
-    public RefillPlanner(PlanningContext context, Scenario.Refill scenario, List<Target> targets) {
-        super(context, scenario, context.hostTags());
+    public RefillPlanner(PlanningContext context, List<Target> targets) {
+        super(context, new Scenario.Refill(), context.hostTags());
         this.targets = targets;
         streams = targets.stream().map(Target::stream).toList();
         targets.forEach(target -> laggingServers.addAll(target.lagging()));

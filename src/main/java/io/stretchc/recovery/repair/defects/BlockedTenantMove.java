@@ -12,6 +12,7 @@ import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Stopwatch;
+import io.stretchc.recovery.repair.Treatment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RepairAction.CancelMove;
 import io.stretchc.recovery.steps.Step;
@@ -44,7 +45,10 @@ final class BlockedTenantMove extends Defect {
     private static final Duration EFFECT_TIME = Duration.ofSeconds(1);
 
     BlockedTenantMove() {
-        super("cancel_move", "cancel a blocked move and request it again", Duration.ZERO);
+        super(
+                "cancel_move",
+                Treatment.of("cancel a blocked move and request it again", Treatments.CANCELLATION),
+                Duration.ZERO);
     }
 
     @Override

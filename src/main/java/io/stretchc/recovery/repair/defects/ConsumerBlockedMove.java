@@ -9,6 +9,7 @@ import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Stopwatch;
+import io.stretchc.recovery.repair.Treatment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.RepairAction.DeleteEphemeralConsumers;
@@ -66,7 +67,11 @@ final class ConsumerBlockedMove extends Defect {
     ConsumerBlockedMove() {
         super(
                 WIRE_NAME,
-                "end a blocked move by scaling the stream, removing its former peers, or resetting the consumers that block it",
+                Treatment.of(
+                        "end a blocked move by scaling the stream, removing its former peers, or resetting the consumers that block it",
+                        Treatments.RESCALING,
+                        "remove former peers",
+                        "delete or recreate consumers that block a move"),
                 Duration.ZERO);
     }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 public final class Defects {
     /** At one step, and among repair plans, an earlier defect is repaired first. */
     public static final List<Defect> ALL = List.of(
+            new LeaderBehind(),
             new UnwritableReplica(),
             new DamagedReplica(),
             new UnjoinedServer(),
@@ -52,16 +53,36 @@ public final class Defects {
                 .toList();
     }
 
-    /** Returns a sentence that lists every repair that a run of the plan can make; empty if there is none. */
-    public static Optional<String> announce(Plan plan) {
-        List<String> treatments = ALL.stream()
+    /** Returns the defects that a run of the plan can repair. */
+    public static List<Defect> repairableBy(Plan plan) {
+        return ALL.stream()
+                .filter(defect -> !ApprovalLimits.areExact(plan))
                 .filter(defect -> plan.steps().stream().anyMatch(step -> defect.appliesTo(plan, step)))
-                .map(Defect::treatment)
+                .toList();
+    }
+
+    /** Returns a few words for each kind of repair that a run of the plan can make. */
+    public static List<String> summarize(Plan plan) {
+        return repairableBy(plan).stream()
+                .flatMap(defect -> defect.summary().stream())
                 .distinct()
                 .toList();
-        return treatments.isEmpty() || ApprovalLimits.areExact(plan)
-                ? Optional.empty()
-                : Optional.of("If the cluster is stuck, `apply` may also: " + String.join("; ", treatments) + ".");
+    }
+
+    /** Returns a short sentence that lists every repair that a run of the plan can make; empty if there is none. */
+    public static Optional<String> announceBriefly(Plan plan) {
+        return toSentence("Possible repairs: ", summarize(plan));
+    }
+
+    /** Does the same as {@link #announceBriefly}, with the details of each repair. */
+    public static Optional<String> announce(Plan plan) {
+        return toSentence(
+                "If the cluster is stuck, `apply` may also: ",
+                repairableBy(plan).stream().map(Defect::treatment).distinct().toList());
+    }
+
+    private static Optional<String> toSentence(String introduction, List<String> repairs) {
+        return repairs.isEmpty() ? Optional.empty() : Optional.of(introduction + String.join("; ", repairs) + ".");
     }
 
     /** Returns the most urgent of the repairs that need a plan. */

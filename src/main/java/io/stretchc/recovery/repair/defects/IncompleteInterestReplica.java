@@ -12,6 +12,7 @@ import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Stopwatch;
+import io.stretchc.recovery.repair.Treatment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.ReplicationTimeout;
@@ -53,7 +54,10 @@ final class IncompleteInterestReplica extends Defect {
 
     /** Each comparison has its own delay. */
     IncompleteInterestReplica() {
-        super("replace_incomplete_replica", "move an incomplete replica to another server", Duration.ZERO);
+        super(
+                "replace_incomplete_replica",
+                Treatment.of("move an incomplete replica to another server", "move incomplete replicas"),
+                Duration.ZERO);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.repair.Treatment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RepairAction.DeleteEphemeralConsumers;
 import io.stretchc.recovery.steps.RepairAction.RecreateConsumers;
@@ -26,7 +27,10 @@ final class LostConsumer extends Defect {
     private static final String CAUSE = "the only replica of a consumer was on a permanently lost server";
 
     LostConsumer() {
-        super("recreate_consumer", "recreate a consumer whose only replica is lost", Duration.ZERO);
+        super(
+                "recreate_consumer",
+                Treatment.of("recreate a consumer whose only replica is lost", "delete and recreate lost consumers"),
+                Duration.ZERO);
     }
 
     @Override

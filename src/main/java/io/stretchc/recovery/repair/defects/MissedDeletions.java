@@ -16,6 +16,7 @@ import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Stopwatch;
+import io.stretchc.recovery.repair.Treatment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RepairAction.RepeatDeletions;
 import io.stretchc.recovery.steps.Step;
@@ -50,7 +51,9 @@ final class MissedDeletions extends Defect {
     MissedDeletions() {
         super(
                 "repeat_deletions",
-                "repeat the purges and deletions that a restarted server has missed",
+                Treatment.of(
+                        "repeat the purges and deletions that a restarted server has missed",
+                        "repeat missed purges and deletions"),
                 Duration.ofSeconds(2));
     }
 

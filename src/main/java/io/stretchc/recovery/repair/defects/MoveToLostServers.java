@@ -9,6 +9,7 @@ import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.repair.Treatment;
 import io.stretchc.recovery.steps.RepairAction.CancelMove;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.release.Quorum;
@@ -26,7 +27,10 @@ import java.util.Optional;
  */
 final class MoveToLostServers extends Defect {
     MoveToLostServers() {
-        super("cancel_move", "cancel an earlier move to unreachable servers", Duration.ZERO);
+        super(
+                "cancel_move",
+                Treatment.of("cancel an earlier move to unreachable servers", Treatments.CANCELLATION),
+                Duration.ZERO);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.repair.Treatment;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
 import io.stretchc.recovery.steps.Step;
@@ -33,7 +34,9 @@ final class ReturnedConsumer extends Defect {
     ReturnedConsumer() {
         super(
                 "repeat_consumer_deletion",
-                "delete a consumer again that a client has deleted while its stream was moved or scaled",
+                Treatment.of(
+                        "delete a consumer again that a client has deleted while its stream was moved or scaled",
+                        "delete consumers that return after their deletion"),
                 DELAY);
     }
 
