@@ -2,9 +2,12 @@ package io.stretchc.recovery.repair;
 
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +49,32 @@ public record Repair(
 
     public Repair onBehalfOf(Step other) {
         return new Repair(cause, actions, effectTime, other);
+    }
+
+    /** Returns the actions as steps that take the place of a stalled one, for the checks of steps. */
+    public List<Step> steps(Step stalled) {
+        return actions.stream().map(action -> asStep(action, stalled)).toList();
+    }
+
+    /** Does the same with the {@linkplain Action#simulatedActions actions that the simulator models}. */
+    public List<Step> simulatedSteps(Step stalled) {
+        return actions.stream()
+                .flatMap(action -> action.simulatedActions().stream())
+                .map(action -> asStep(action, stalled))
+                .toList();
+    }
+
+    private Step asStep(Action action, Step stalled) {
+        return new Step(
+                new StepId("repair-of-" + stalled.id()),
+                action,
+                List.of(),
+                List.of(),
+                stalled.within(),
+                stalled.risk(),
+                stalled.undo(),
+                new ByHand(Collections.nCopies(action.commands().size(), "nats"), ""),
+                cause);
     }
 
     /**

@@ -34,6 +34,11 @@ public sealed interface ConsumerAction extends StreamAction {
         return OptionalLong.empty();
     }
 
+    /** Returns whether the action changes an existing consumer, which continues where it was. */
+    default boolean keepsPosition() {
+        return false;
+    }
+
     /** Returns whether the consumer no longer exists afterwards. */
     default boolean deletesConsumer() {
         return false;
@@ -134,6 +139,11 @@ public sealed interface ConsumerAction extends StreamAction {
             String fields =
                     changes.stream().map(StreamSettingChange::field).distinct().collect(Collectors.joining(", "));
             return "Change " + fields + " of " + subject();
+        }
+
+        @Override
+        public boolean keepsPosition() {
+            return true;
         }
 
         @Override

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A condition on one consumer. */
 public sealed interface ConsumerCondition extends StreamCondition {
@@ -25,25 +27,37 @@ public sealed interface ConsumerCondition extends StreamCondition {
         return getClass();
     }
 
-    /** The consumer has a leader, and the new value of each of these settings. */
+    /**
+     * The consumer has a leader, and the new value of each of these settings.
+     *
+     * @param currentReplicas how many of its replicas must be current; null if none must
+     */
     @JsonTypeName("consumer_configured")
     record ConsumerConfigured(
             StreamId stream,
             @JsonProperty("consumer") String consumer,
-            @JsonProperty("changes") List<StreamSettingChange> changes)
+            @JsonProperty("changes") List<StreamSettingChange> changes,
+            @JsonProperty("current_replicas") @Nullable Integer currentReplicas)
             implements ConsumerCondition {
+        public ConsumerConfigured(StreamId stream, String consumer, List<StreamSettingChange> changes) {
+            this(stream, consumer, changes, null);
+        }
+
         @Override
         public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return state.consumer(consumer)
                     .filter(found -> found.live() != null
                             && changes.stream().allMatch(change -> change.isAppliedIn(found.json())))
+                    .filter(found -> currentReplicas == null
+                            || found.members().stream().filter(Member::keepsUp).count() >= currentReplicas)
                     .isPresent();
         }
 
         @Override
         public String describe() {
-            return Messages.format(
-                    "consumer `%s` of stream `%s` has a leader and the planned settings", consumer, stream.path());
+            String replicas = currentReplicas == null ? "" : ", " + currentReplicas + " current replicas";
+            return Messages.format("consumer `%s` of stream `%s` has a leader", consumer, stream.path()) + replicas
+                    + " and the planned settings";
         }
 
         @Override

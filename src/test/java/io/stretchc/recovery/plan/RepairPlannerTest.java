@@ -9,9 +9,13 @@ import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.run.resume.SuccessorPlanner;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConsumerCondition.ConsumerConfigured;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.List;
 import java.util.Map;
@@ -246,21 +250,58 @@ final class RepairPlannerTest {
     }
 
     @Test
-    void theRestOfAnInterruptedRepairScalesTheStreamUp() {
-        var stream = new ClusterFixture.Stream("emea_1");
-        stream.replicas = 1;
+    void aStreamWithFewerReplicasThanDeclaredIsNotDamaged() {
+        var stream = new ClusterFixture.Stream("emea_1", "us_1");
+        stream.replicas = 2;
+        world.with("foo", stream);
+        assertThat(VerifiedPlans.of(world).result(REPAIR)).isInstanceOf(PlanResult.NothingToDo.class);
 
-        assertThat(changes(VerifiedPlans.of(world.with("foo", stream)).plan(REPAIR)))
-                .startsWith("Scale stream APP/foo to 2 replicas", "Scale stream APP/foo to 3 replicas");
+        addUnplacedStream();
+        assertThat(changes(VerifiedPlans.of(world.damaged("bar", "us_1", 30)).plan(REPAIR)))
+                .isNotEmpty()
+                .noneMatch(title -> title.contains("APP/foo"));
     }
 
     @Test
-    void aRepairThatWasInterruptedAtTwoReplicasAddsTheThird() {
-        var stream = new ClusterFixture.Stream("emea_1", "us_1");
-        stream.replicas = 2;
+    void aRepairHasNoSuccessorWhileItsStreamIsScaledDown() {
+        Plan repair = VerifiedPlans.of(world.damaged("foo", "us_1", 30)).plan(REPAIR);
+        var stream = new ClusterFixture.Stream("emea_1");
+        stream.replicas = 1;
 
-        assertThat(changes(VerifiedPlans.of(world.with("foo", stream)).plan(REPAIR)))
-                .startsWith("Scale stream APP/foo to 3 replicas");
+        assertThat(planSuccessor(repair, ClusterFixture.healthy().with("foo", stream)))
+                .isInstanceOf(SuccessorPlanner.Result.None.class);
+        assertThat(planSuccessor(repair, ClusterFixture.healthy())).isInstanceOf(SuccessorPlanner.Result.Found.class);
+    }
+
+    private static SuccessorPlanner.Result planSuccessor(Plan approved, ClusterFixture later) {
+        var input = new PlanInput(ClusterFixture.TOPOLOGY, approved.topology(), later.snapshot(), "", null);
+        return new SuccessorPlanner(approved, ClusterFixture.TOPOLOGY).plan(approved, new Progress(), input);
+    }
+
+    @Test
+    void aConsumerOfARenumberedStreamGrowsByOneReplicaAndIsAwaitedByItself() {
+        ClusterFixture.Stream foo = world.stream("foo");
+        foo.consumerReplicas = 1;
+        foo.consumerMembers = List.of("us_1");
+        foo.messages.put("us_1", 96L);
+        foo.lackingMessages.add("us_1");
+        foo.renumbered.add("us_1");
+
+        Plan plan = VerifiedPlans.of(world).plan(REPAIR);
+
+        var stream = new StreamId("APP", "foo");
+        assertThat(plan.steps().stream()
+                        .takeWhile(step -> !step.action().is(Trait.CHANGES_REPLICAS))
+                        .filter(step -> stream.equals(step.action().stream())
+                                && !step.action().is(Trait.MOVES_LEADER))
+                        .flatMap(step -> step.after().stream()))
+                .containsExactly(
+                        new ConsumerConfigured(stream, "dur", List.of(ConsumerEdit.scaling(1, 2)), 2),
+                        new ConsumerConfigured(stream, "dur", List.of(ConsumerEdit.scaling(2, 0)), 3));
+        assertThat(new ConsumerConfigured(stream, "dur", List.of(), 1).holds(world.snapshot()))
+                .isTrue();
+        assertThat(new ConsumerConfigured(stream, "dur", List.of(), 2).holds(world.snapshot()))
+                .isFalse();
     }
 
     @Test

@@ -31,18 +31,40 @@ public record ConsumerGrowth(PlanningContext context, StreamAssessment stream, i
         if (changes.stream().noneMatch(this::needsInterimReplicas)) {
             return changes;
         }
-        steps.consumers()
-                .edit(stream.id(), consumer, List.of(ConsumerEdit.scaling(1, ScaleUp.INTERIM_REPLICAS)))
-                .disruptive("restore the previous value")
-                .addWithReason(
-                        "The consumer first gets one more replica, because several empty ones could elect an empty leader.");
-        steps.streams().awaitReplication(stream).addWithReason("The new replica of the consumer must be current.");
+        scale(
+                steps,
+                consumer,
+                ConsumerEdit.scaling(1, ScaleUp.INTERIM_REPLICAS),
+                "The consumer first gets one more replica, because several empty ones could elect an empty leader.");
+        if (canAwaitStream()) {
+            steps.streams().awaitReplication(stream).addWithReason("The new replica of the consumer must be current.");
+        }
         return changes.stream()
                 .map(change -> needsInterimReplicas(change)
                         ? new StreamSettingChange(
                                 change.setting(), String.valueOf(ScaleUp.INTERIM_REPLICAS), change.after())
                         : change)
                 .toList();
+    }
+
+    /** Adds the steps that give a consumer another number of replicas. */
+    public void scaleInStages(PlanBuilder steps, String consumer, StreamSettingChange change, String reason) {
+        prepare(steps, consumer, List.of(change)).forEach(last -> scale(steps, consumer, last, reason));
+    }
+
+    /**
+     * Returns whether a wait for the stream and its consumers can end. A renumbered replica never becomes current, so each
+     * step then waits for the replicas of its own consumer.
+     */
+    public boolean canAwaitStream() {
+        return stream.state().findRenumberedServers().isEmpty();
+    }
+
+    private void scale(PlanBuilder steps, String consumer, StreamSettingChange change, String reason) {
+        steps.consumers()
+                .edit(stream.id(), consumer, List.of(change), canAwaitStream() ? null : replicasAfter(change))
+                .disruptive("restore the previous value")
+                .addWithReason(reason);
     }
 
     /** On other than limits retention, a consumer has as many replicas as its stream. */

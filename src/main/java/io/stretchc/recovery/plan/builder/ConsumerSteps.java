@@ -19,6 +19,7 @@ import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /** Creates single steps for durable consumers. */
 @CheckReturnValue
@@ -42,6 +43,12 @@ public final class ConsumerSteps {
 
     /** Updates a consumer. The caller sets the risk. */
     public StepDraft edit(StreamId stream, String consumer, List<StreamSettingChange> changes) {
+        return edit(stream, consumer, changes, null);
+    }
+
+    /** Updates a consumer, and waits until this many of its replicas are current, unless that is null. */
+    public StepDraft edit(
+            StreamId stream, String consumer, List<StreamSettingChange> changes, @Nullable Integer currentReplicas) {
         var instructions = new StringJoiner("; ");
         List<StreamSettingChange> updates = changes.stream()
                 .filter(change -> !change.setting().equals(ConsumerEdit.PAUSE_UNTIL))
@@ -53,7 +60,9 @@ public final class ConsumerSteps {
         if (updates.size() < changes.size()) {
             instructions.add("run `" + commands.pauseConsumer(stream, consumer, StreamEdit.apply("{}", changes)) + "`");
         }
-        return configuring(new EditConsumer(stream, consumer, changes)).manually(instructions.toString());
+        return draft(new EditConsumer(stream, consumer, changes))
+                .ensures(new ConsumerCondition.ConsumerConfigured(stream, consumer, changes, currentReplicas))
+                .manually(instructions.toString());
     }
 
     /** Deletes a consumer, and creates it with these changes to its current configuration. */

@@ -3,7 +3,6 @@ package io.stretchc.recovery.plan.maintenance;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.compiler.compile.ConsumerEdit;
-import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
@@ -161,13 +160,14 @@ public final class RebuildPlanner extends RepairPlanner {
         List<ConsumerState> consumers = stream.state().consumers().stream()
                 .filter(consumer -> consumer.durable() && consumer.replicas() != ConsumerEdit.AS_MANY_AS_STREAM)
                 .toList();
-        consumers.forEach(consumer -> scaleConsumer(
-                stream,
-                consumer,
+        var growth = new ConsumerGrowth(context, stream, stream.replicas());
+        consumers.forEach(consumer -> growth.scaleInStages(
+                steps,
+                consumer.name(),
                 ConsumerEdit.scaling(consumer.replicas(), ConsumerEdit.AS_MANY_AS_STREAM),
                 "The consumer follows its stream during the repair, so that the remaining server has its position."));
         boolean addsConsumerReplicas = consumers.stream().anyMatch(consumer -> consumer.replicas() < stream.replicas());
-        if (addsConsumerReplicas && stream.state().findRenumberedServers().isEmpty()) {
+        if (addsConsumerReplicas && growth.canAwaitStream()) {
             awaitStreams(Stream.of(stream), "The new replicas of the consumers must be current.");
         }
         moves.copyAgainFrom(
@@ -176,26 +176,13 @@ public final class RebuildPlanner extends RepairPlanner {
                 Messages.format(
                         "%s [has a damaged replica|have damaged replicas]. Only a complete one is kept.",
                         damage.damaged()));
-        consumers.forEach(consumer -> scaleConsumer(
-                stream,
-                consumer,
+        consumers.forEach(consumer -> growth.scaleInStages(
+                steps,
+                consumer.name(),
                 ConsumerEdit.scaling(ConsumerEdit.AS_MANY_AS_STREAM, consumer.replicas()),
                 "Restores the consumer's own number of replicas."));
         if (placements.forStream(stream).candidates(stream.tags()).size() == stream.replicas()) {
             steps.projected().recordSitesKept(stream);
         }
-    }
-
-    private void scaleConsumer(
-            StreamAssessment stream, ConsumerState consumer, StreamSettingChange change, String reason) {
-        List<StreamSettingChange> changes =
-                stream.state().findRenumberedServers().isEmpty()
-                        ? new ConsumerGrowth(context, stream, stream.replicas())
-                                .prepare(steps, consumer.name(), List.of(change))
-                        : List.of(change); // No wait for such a stream ends.
-        steps.consumers()
-                .edit(stream.id(), consumer.name(), changes)
-                .disruptive("restore the previous value")
-                .addWithReason(reason);
     }
 }

@@ -9,12 +9,11 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StoppedReplicas;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
-import io.stretchc.release.ScaleUp;
 import java.util.List;
 
 /**
  * Plans a repair while the streams accept writes. A defect adds its steps in a subclass. This class has what every repair
- * plan does: it completes an interrupted repair, moves the leaders back, and verifies the cluster.
+ * plan does: it moves the leaders back, and verifies the cluster.
  */
 public class RepairPlanner extends AbstractScenarioPlanner {
     private static final String NOTHING_TO_DO = "No replica is known to lack messages, or to have stopped.";
@@ -44,9 +43,6 @@ public class RepairPlanner extends AbstractScenarioPlanner {
     protected PlanResult buildSteps() {
         steps.cluster().addPreflightCheck(List.copyOf(context.reachableServers().keySet()));
         addRepair();
-        context.streams(this::isLeftScaledDown)
-                .forEach(stream -> moves.scale(
-                        stream, placements.homeReplicas(stream), "The stream has fewer replicas than it should have."));
         leaveUnrecoveredStreamsToOwners();
         List<StreamAssessment> deferred = findDeferredDamage();
         if (!deferred.isEmpty()) {
@@ -61,18 +57,5 @@ public class RepairPlanner extends AbstractScenarioPlanner {
         }
         List<Refusal> halted = new StoppedReplicas(context).refuseHaltedStreams();
         return result instanceof PlanResult.NothingToDo && !halted.isEmpty() ? new PlanResult.Refused(halted) : result;
-    }
-
-    /** The rest of an interrupted repair no longer finds the damage. */
-    private boolean isLeftScaledDown(StreamAssessment stream) {
-        int replicas = placements.homeReplicas(stream);
-        int scaledDownReplicas =
-                ScaleUp.needsInterimReplicas(context.version(), 1, replicas) ? ScaleUp.INTERIM_REPLICAS : 1;
-        return stream.replicas() <= scaledDownReplicas
-                && replicas > 1
-                && !stream.isDegraded()
-                && !stream.isMoving()
-                && placements.forStream(stream).canHold(stream.tags(), replicas)
-                && limits.tryReserveScaling(stream, replicas);
     }
 }

@@ -33,6 +33,8 @@ final class BlockingDurables {
     /** The time since each consumer's leader was told to step down. A second request would depose its successor. */
     private final Map<String, Stopwatch> sinceStepDown = new HashMap<>();
 
+    private List<StepDown> proposedStepDowns = List.of();
+
     BlockingDurables(RepairSite site, PeerRemovals removals) {
         this.site = site;
         this.stream = site.stream();
@@ -56,6 +58,13 @@ final class BlockingDurables {
                 .map(remedy -> remedy.withEffectTime(CALL_INTERVAL));
     }
 
+    /** Must precede the call of each remedy. */
+    void recordCall(Repair remedy) {
+        proposedStepDowns.stream()
+                .filter(remedy.actions()::contains)
+                .forEach(action -> sinceStepDown.put(action.consumer(), site.startStopwatch()));
+    }
+
     private Optional<Repair> scaleDown(List<ConsumerState> consumers, MovingStream move) {
         List<ConsumerState> ready = consumers.stream()
                 .filter(consumer -> isLedByStayingPeer(consumer, move))
@@ -71,12 +80,10 @@ final class BlockingDurables {
         List<ConsumerState> due = consumers.stream()
                 .filter(consumer -> consumer.live() != null && !sinceStepDown.containsKey(consumer.name()))
                 .toList();
-        due.forEach(consumer -> sinceStepDown.put(consumer.name(), site.startStopwatch()));
-        return Repair.ofAny(
-                ConsumerBlockedMove.BLOCKED,
-                due.stream()
-                        .map(consumer -> new StepDown(stream, consumer.name(), move.stayingServers()))
-                        .toList());
+        proposedStepDowns = due.stream()
+                .map(consumer -> new StepDown(stream, consumer.name(), move.stayingServers()))
+                .toList();
+        return Repair.ofAny(ConsumerBlockedMove.BLOCKED, proposedStepDowns);
     }
 
     /** The consumers of an interest stream or a work queue must have as many replicas as the stream. */

@@ -110,6 +110,9 @@ final class ConsumerBlockedMove extends Defect {
         /** Why the peers are being removed. */
         private String cause = INTERRUPTED;
 
+        /** The latest remedy that belongs to the removal of the peers. The guard may withhold it. */
+        private Optional<Repair> proposedRemoval = Optional.empty();
+
         private final StalledHandover stalledHandover;
 
         private final PeerRemovals removals;
@@ -158,24 +161,21 @@ final class ConsumerBlockedMove extends Defect {
             boolean mayRemovePeers = removals.canEnd(move);
             Optional<MovingStream> stalled = stalledHandover.observe(move.state(), move.snapshot());
             if (mayRemovePeers && stalled.isPresent()) {
-                cause = STALLED;
-                return trackRemoval(removals.keepOldPeers(stalled.get(), protectConsumers(stalled.get())));
+                return proposeRemoval(STALLED, removals.keepOldPeers(stalled.get(), protectConsumers(stalled.get())));
             }
             if (site.hasLasted(
                     stream, mayRemovePeers && removals.needsScalingForConsumers(move), StuckConsumerGroup.DELAY)) {
-                cause = CONSUMER_PEERS;
-                return trackRemoval(removals.scale(move, protectConsumers(move)));
+                return proposeRemoval(CONSUMER_PEERS, removals.scale(move, protectConsumers(move)));
             }
             if (mayRemovePeers && isRemovingPeers) {
-                return removeOldPeers(move);
+                return removeOldPeers(cause, move);
             }
             if (!move.awaitsOnlyConsumers()) {
                 return Optional.empty();
             }
             Stopwatch waited = startTimer(move);
             if (mayRemovePeers && waited.exceeds(UNEXPLAINED_WAIT)) {
-                cause = UNEXPLAINED;
-                return removeOldPeers(move);
+                return removeOldPeers(UNEXPLAINED, move);
             }
             if (!waited.exceeds(GRACE_PERIOD)) {
                 return Optional.empty();
@@ -187,7 +187,6 @@ final class ConsumerBlockedMove extends Defect {
                         && site.probes().hasUnreachableConsumers(move.state());
                 return Optional.empty();
             }
-            cause = BLOCKED;
             List<ConsumerState> ephemeral =
                     blocking.stream().filter(consumer -> !consumer.durable()).toList();
             if (move.formerCluster().isPresent()) {
@@ -200,7 +199,7 @@ final class ConsumerBlockedMove extends Defect {
                     && !hasUnreachableConsumers
                     && !waited.exceeds(GRACE_PERIOD.plus(DELETION_PERIOD));
             if (!deletionsSuffice && mayRemovePeers) {
-                return removeOldPeers(move);
+                return removeOldPeers(BLOCKED, move);
             }
             if (!ephemeral.isEmpty()) {
                 return Optional.of(Repair.of(BLOCKED, new DeleteEphemeralConsumers(stream, Groups.names(ephemeral))));
@@ -227,8 +226,8 @@ final class ConsumerBlockedMove extends Defect {
             return sinceCopied;
         }
 
-        private Optional<Repair> removeOldPeers(MovingStream move) {
-            return trackRemoval(removals.findNextActions(move, protectConsumers(move)));
+        private Optional<Repair> removeOldPeers(String reason, MovingStream move) {
+            return proposeRemoval(reason, removals.findNextActions(move, protectConsumers(move)));
         }
 
         /** Returns the consumers that must keep their positions. */
@@ -239,14 +238,22 @@ final class ConsumerBlockedMove extends Defect {
                     .toList();
         }
 
-        private Optional<Repair> trackRemoval(List<Action> actions) {
-            if (!actions.isEmpty()) {
+        private Optional<Repair> proposeRemoval(String reason, List<Action> actions) {
+            proposedRemoval = Repair.ofAny(reason, actions);
+            return proposedRemoval;
+        }
+
+        @Override
+        public void beforeRemedy(Repair remedy) {
+            removals.recordCall(remedy);
+            blockingDurables.recordCall(remedy);
+            if (proposedRemoval.equals(Optional.of(remedy))) {
                 isRemovingPeers = true;
-                if (removalActions.add(actions)) {
+                cause = remedy.cause();
+                if (removalActions.add(remedy.actions())) {
                     site.restartTimeout();
                 }
             }
-            return Repair.ofAny(cause, actions);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Stopwatch;
 import io.stretchc.recovery.steps.Action;
@@ -16,6 +17,7 @@ import io.stretchc.recovery.steps.RepairAction.ScaleConsumers;
 import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,13 @@ final class PeerRemovals {
     PeerRemovals(RepairSite site) {
         this.site = site;
         this.stream = site.stream();
+    }
+
+    /** Must precede the call of each remedy, so that the time after a removal is known. */
+    void recordCall(Repair remedy) {
+        if (remedy.actions().stream().anyMatch(action -> action.is(Trait.PREVENTS_REJOIN))) {
+            sinceRemoval = site.startStopwatch();
+        }
     }
 
     boolean isSettling() {
@@ -270,7 +279,6 @@ final class PeerRemovals {
     }
 
     private List<Action> remove(List<Member> peers) {
-        sinceRemoval = site.startStopwatch();
         return List.of(new DropPeers(
                 stream,
                 peers.stream().map(peer -> new Peer(peer.peer(), peer.name())).toList()));

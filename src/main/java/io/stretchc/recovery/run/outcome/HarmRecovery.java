@@ -1,8 +1,6 @@
 package io.stretchc.recovery.run.outcome;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.served.Shortfall;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
@@ -13,13 +11,13 @@ import io.stretchc.recovery.run.ElapsedTimer;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.run.Undo;
-import io.stretchc.recovery.run.calls.DriverCalls;
 import io.stretchc.recovery.run.outcome.ServedWatch.State;
 import io.stretchc.recovery.run.session.ApplySession;
+import io.stretchc.recovery.run.session.CallGuard;
+import io.stretchc.recovery.run.session.RollbackCalls;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -55,29 +53,25 @@ record HarmRecovery(ApplySession session, Step step, ServedWatch harmed) {
     }
 
     private String quoteErrors() {
-        List<String> errors = driver().readErrors(step.action());
+        List<String> errors = session.setup.driver().readErrors(step.action());
         return errors.isEmpty()
                 ? ""
                 : "\n\n" + Messages.format("Server `%s` has logged:", server())
                         + errors.stream().map(line -> "\n  " + line).collect(Collectors.joining());
     }
 
-    private Driver driver() {
-        return session.setup.driver();
-    }
-
     private String rollBack() throws RecorderFault {
-        List<ServerName> down = findOtherServersDown();
-        if (!down.isEmpty()) {
-            return describeManualRollback(Messages.format("another restart is unsafe while %s [is|are] down", down));
+        CallGuard.Verdict verdict = session.callGuard.checkRollback(step, server());
+        if (verdict.objection().isPresent()) {
+            return describeManualRollback(verdict.objection().get());
         }
+        var calls = new RollbackCalls(session, step.action(), verdict);
         session.write(new Entry.RollBack(session.clock().now(), step.id(), Entry.RollBack.Stage.BEGUN));
         session.reportWait(Messages.format("the rollback of server `%s`", server()));
         try {
-            Undo undo = driver().rollBack(step.action(), harmed.before().loadedAt());
-            session.poller.recordActivity();
+            Undo undo = calls.restore(harmed.before().loadedAt());
             if (undo instanceof Undo.Restored) {
-                return checkRestored();
+                return checkRestored(calls);
             }
             session.write(new Entry.RollBack(session.clock().now(), step.id(), Entry.RollBack.Stage.NOT_MADE));
             if (undo instanceof Undo.Impossible impossible) {
@@ -89,26 +83,10 @@ record HarmRecovery(ApplySession session, Step step, ServedWatch harmed) {
                             + " back. The cause is in its store, or in an earlier change that takes effect at a start."
                             + " This plan does not get past the server as it is. To accept that, create a new plan.";
         } finally {
-            if (driver().finishRollBack(step.action()) instanceof Driver.Outcome.Failed failed) {
+            if (calls.finish() instanceof Driver.Outcome.Failed failed) {
                 session.say("Warning: " + failed.why());
             }
         }
-    }
-
-    /** The restart was safe while the others ran. A server that the cluster lacks anyway can always restart. */
-    private List<ServerName> findOtherServersDown() {
-        Optional<ClusterSnapshot> snapshot = session.poller.tryToObserve();
-        boolean isInCluster = snapshot.filter(seen ->
-                        seen.server(server()).isPresent() && seen.voters().size() > 1)
-                .isPresent();
-        if (step.action().restartedServers().isEmpty() || !isInCluster) {
-            return List.of();
-        }
-        return step.before().stream()
-                .flatMap(condition -> condition.reachableServers().stream())
-                .filter(other -> snapshot.orElseThrow().server(other).isEmpty())
-                .distinct()
-                .toList();
     }
 
     private String describeManualRollback(String cause) {
@@ -124,9 +102,9 @@ record HarmRecovery(ApplySession session, Step step, ServedWatch harmed) {
                 + "  3. Check the result with `stretchc status`.";
     }
 
-    private String checkRestored() throws RecorderFault {
+    private String checkRestored(RollbackCalls calls) throws RecorderFault {
         if (step.action().restartedServers().isEmpty()) {
-            reload();
+            calls.reload(server());
         }
         ServedWatch restored = harmed.anew();
         State state = await(restored);
@@ -142,26 +120,6 @@ record HarmRecovery(ApplySession session, Step step, ServedWatch harmed) {
                 ? done + ", but the result could not be checked."
                 : done + ", but that has not restored everything. Keep its store as it is. Still missing:"
                         + list(restored);
-    }
-
-    /** A server that is cut off, or rejects the credentials, gets no request. The result is observed either way. */
-    private void reload() {
-        Optional<ClusterSnapshot> snapshot = session.poller.tryToObserve();
-        boolean hasReloaded;
-        try {
-            hasReloaded = snapshot.isPresent()
-                    && new DriverCalls(
-                                    driver(),
-                                    session.setup.cluster(),
-                                    session.plan().version(),
-                                    snapshot.get())
-                            .reloadInstalled(server());
-        } catch (QueryFault e) {
-            hasReloaded = false;
-        }
-        if (!hasReloaded) {
-            var unused = driver().reload(server());
-        }
     }
 
     private State await(ServedWatch watch) {

@@ -27,6 +27,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,7 @@ public final class SuccessorPlanner {
         if (rest == null
                 || dropsUnobservableWork(rest, pending, snapshot)
                 || leavesServerStopped(rest, current, progress)
+                || leavesStreamScaledDown(rest, current, snapshot)
                 || (PlanGoal.of(rest).restartsStrandedServer()
                         && !PlanGoal.of(current).restartsStrandedServer())) {
             return new Result.None();
@@ -224,6 +226,30 @@ public final class SuccessorPlanner {
         }
         rest.steps().forEach(step -> toStartAgain.remove(step.action().startedServer()));
         return !toStartAgain.isEmpty();
+    }
+
+    /** Nor can it know that a stream has fewer replicas only because a repair is about to copy it again. */
+    private static boolean leavesStreamScaledDown(Plan rest, Plan current, ClusterSnapshot snapshot) {
+        Map<StreamId, Integer> planned = findFinalReplicas(rest);
+        return current.scenario() instanceof Scenario.Refill
+                && findFinalReplicas(current).entrySet().stream()
+                        .anyMatch(goal -> goal.getKey()
+                                .in(snapshot)
+                                .map(stream -> planned.getOrDefault(
+                                        goal.getKey(), stream.config().replicas()))
+                                .filter(replicas -> replicas < goal.getValue())
+                                .isPresent());
+    }
+
+    private static Map<StreamId, Integer> findFinalReplicas(Plan plan) {
+        var replicas = new HashMap<StreamId, Integer>();
+        for (Step step : plan.steps()) {
+            StreamId stream = step.action().stream();
+            if (stream != null) {
+                step.action().configuredReplicas().ifPresent(count -> replicas.put(stream, count));
+            }
+        }
+        return replicas;
     }
 
     private Plan complete(Plan rest, Plan current, List<Step> pending) {

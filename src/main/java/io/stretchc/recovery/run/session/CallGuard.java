@@ -2,6 +2,7 @@ package io.stretchc.recovery.run.session;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.risk.MemoryLosses;
@@ -12,17 +13,35 @@ import io.stretchc.recovery.run.guard.GrowthGuard;
 import io.stretchc.recovery.run.guard.ReplicaGuard;
 import io.stretchc.recovery.simulate.RepairCheck;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The checks that precede every call to the cluster or the driver, whether a step or a repair makes it. */
+/** The checks that precede every call that changes the cluster, whether a step, a repair or a rollback makes it. */
 public record CallGuard(ApplySession session) {
+    /** Whether a call may be made. Only the guard creates one, and whatever makes a call requires one that permits it. */
+    public static final class Verdict {
+        private final Optional<String> objection;
+
+        private Verdict(Optional<String> objection) {
+            this.objection = objection;
+        }
+
+        /** Returns why the call must not be made now, as a clause; empty if it may. */
+        public Optional<String> objection() {
+            return objection;
+        }
+
+        public void requirePermission() {
+            if (objection.isPresent()) {
+                throw new IllegalStateException("the guard objects to this call: " + objection.get());
+            }
+        }
+    }
+
     /**
      * Checks a call whose preconditions hold.
      *
@@ -52,6 +71,53 @@ public record CallGuard(ApplySession session) {
         return Optional.empty();
     }
 
+    /**
+     * Checks the rollback of a server, which repeats the restart or reload of its step. The replicas of a harmed server
+     * are expected to differ, and it can be why the cluster does not respond, so neither is an objection.
+     */
+    public Verdict checkRollback(Step step, ServerName server) {
+        Optional<ClusterSnapshot> withServer = session.poller
+                .tryToObserve()
+                .filter(snapshot ->
+                        snapshot.server(server).isPresent() && snapshot.voters().size() > 1);
+        return new Verdict(withServer
+                .filter(snapshot -> !step.action().restartedServers().isEmpty())
+                .flatMap(snapshot -> findObjectionToSecondRestart(step, snapshot))
+                .or(this::describeOtherRun));
+    }
+
+    /** The first restart was safe while the other servers ran, and with the data that was in memory then. */
+    private Optional<String> findObjectionToSecondRestart(Step step, ClusterSnapshot snapshot) {
+        List<ServerName> down = step.before().stream()
+                .flatMap(condition -> condition.reachableServers().stream())
+                .filter(other -> snapshot.server(other).isEmpty())
+                .distinct()
+                .toList();
+        if (!down.isEmpty()) {
+            return Optional.of(Messages.format("another restart is unsafe while %s [is|are] down", down));
+        }
+        List<StreamId> emptied = findEmptiedStreams(step.action(), snapshot)
+                .filter(loss -> !session.approvalGuard.allowsEmptying(loss, step, snapshot))
+                .map(LossEntry::id)
+                .toList();
+        return emptied.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Messages.format("another restart would empty %s, which the plan does not show", emptied));
+    }
+
+    private Optional<String> describeOtherRun() {
+        try {
+            session.poller.checkLock();
+            return Optional.empty();
+        } catch (ApplyFailure e) {
+            return e.hasReason(ApplyFailure.Reason.LOCK_HELD) ? Optional.of(e.summary()) : Optional.empty();
+        }
+    }
+
+    private static Stream<LossEntry> findEmptiedStreams(Action action, ClusterSnapshot snapshot) {
+        return MemoryLosses.of(action, snapshot).streams().stream().filter(loss -> loss.messages() > 0);
+    }
+
     public Optional<String> describeUncomparedReplicas(Step step, ClusterSnapshot snapshot) {
         return describeUndecided(session.replicaGuard.findUndecided(step, snapshot));
     }
@@ -74,27 +140,22 @@ public record CallGuard(ApplySession session) {
      */
     public Optional<String> findObjection(Repair remedy, Step stalled, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws RecorderFault {
-        for (Action action : remedy.actions()) {
-            Optional<String> objection = findObjection(asStep(action, remedy, stalled), stalled, watchdog, snapshot);
+        for (Step repair : remedy.steps(stalled)) {
+            Optional<String> objection = findObjection(repair, stalled, watchdog, snapshot);
             if (objection.isPresent()) {
                 return objection;
             }
         }
-        List<Step> simulated = remedy.actions().stream()
-                .flatMap(action -> action.simulatedActions().stream())
-                .map(action -> asStep(action, remedy, stalled))
-                .toList();
-        return RepairCheck.findViolation(session.plan(), session.setup.topology(), snapshot, simulated)
+        return RepairCheck.simulate(session.plan(), session.setup.topology(), snapshot, remedy.simulatedSteps(stalled))
+                .violation()
                 .map(violation -> "in a simulation, " + violation.sentence());
     }
 
     private Optional<String> findObjection(Step repair, Step stalled, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws RecorderFault {
         // No approval covers the messages that a process has received since the planned restart.
-        List<StreamId> emptied = MemoryLosses.of(repair.action(), snapshot).streams().stream()
-                .filter(loss -> loss.messages() > 0)
-                .map(LossEntry::id)
-                .toList();
+        List<StreamId> emptied =
+                findEmptiedStreams(repair.action(), snapshot).map(LossEntry::id).toList();
         if (!emptied.isEmpty()) {
             return Optional.of(Messages.format("that would empty %s", emptied));
         }
@@ -107,18 +168,5 @@ public record CallGuard(ApplySession session) {
         } catch (ApplyFailure | QueryFault e) {
             return e.getMessage().lines().findFirst();
         }
-    }
-
-    private static Step asStep(Action action, Repair remedy, Step stalled) {
-        return new Step(
-                new StepId("repair-of-" + stalled.id()),
-                action,
-                List.of(),
-                List.of(),
-                stalled.within(),
-                stalled.risk(),
-                stalled.undo(),
-                new ByHand(Collections.nCopies(action.commands().size(), "nats"), ""),
-                remedy.cause());
     }
 }

@@ -152,6 +152,7 @@ class RepairRunnerTest {
                 null,
                 new ByHand(List.of("nats"), ""),
                 "");
-        return RepairCheck.findViolation(run.scenario().plan(), run.scenario().topology(), snapshot, List.of(step));
+        return RepairCheck.simulate(run.scenario().plan(), run.scenario().topology(), snapshot, List.of(step))
+                .violation();
     }
 }
