@@ -35,16 +35,10 @@ final class HaltedStreamIT {
 
     @Test
     @Tag("slow")
-    void otherWorkGoesOnAndTheAdviceRevivesTheStream() throws Exception {
+    void otherWorkGoesOnThroughARollingRestart() throws Exception {
         try (var cluster = new FaultyCluster(SHAPE, home)) {
             fill(cluster, "storage: file");
-            cluster.moveMetaLeaderTo("n1");
-            cluster.restartAfter("n3", () -> {
-                await().until(() -> cluster.publish("events", 1));
-                halt(cluster, "n1", "n2");
-            });
-            long lastSequence =
-                    cluster.replicaState("n1", "EVENTS").path("last_seq").asLong();
+            haltWhileOneFollowerIsDown(cluster);
 
             cluster.declare("{ name: OTHER, account: APP, subjects: [other], replicas: 3 }");
             assertSucceeds(cluster.plan("--restart"));
@@ -53,7 +47,30 @@ final class HaltedStreamIT {
             assertThat(cluster.query("status").unwrappedOut())
                     .contains(EXPECTED_ID)
                     .doesNotContain("disk");
+            assertThat(refusalOf(cluster)).contains("in this order");
+        }
+    }
 
+    /**
+     * No halted server restarts before the advice. One whose log does not show that the rejected entry was committed would
+     * win an election, and give {@code n3} the missing message before both halt.
+     */
+    @Test
+    @Tag("slow")
+    void aStreamThatHaltsAfterPlanningDoesNotFailThePlanAndTheAdviceRevivesIt() throws Exception {
+        try (var cluster = new FaultyCluster(SHAPE, home)) {
+            fill(cluster, "storage: file");
+            cluster.declare("{ name: OTHER, account: APP, subjects: [other], replicas: 3 }");
+            assertSucceeds(cluster.plan());
+            haltWhileOneFollowerIsDown(cluster);
+            long lastSequence =
+                    cluster.replicaState("n1", "EVENTS").path("last_seq").asLong();
+
+            assertThat(applyLastPlan(cluster)).contains("EVENTS`", EXPECTED_ID);
+            assertThat(cluster.publish("other", 1)).isTrue();
+
+            assertThat(cluster.replicaState("n3", "EVENTS").path("last_seq").asLong())
+                    .isLessThan(lastSequence);
             String advice = refusalOf(cluster);
             assertThat(advice).contains("`n3`, `n1`, `n2` in this order", "`n3` lacks", MESSAGES, "from `n1`");
             cluster.restartAfter("n3", () -> {
@@ -70,20 +87,6 @@ final class HaltedStreamIT {
             assertThat(cluster.awaitNext("EVENTS", "worker").metaData().streamSequence())
                     .isEqualTo(2);
             assertSucceeds(cluster.query("verify"));
-        }
-    }
-
-    @Test
-    @Tag("slow")
-    void aStreamThatHaltsAfterPlanningIsNamedAndDoesNotFailThePlan() throws Exception {
-        try (var cluster = new FaultyCluster(SHAPE, home)) {
-            fill(cluster, "storage: file");
-            cluster.declare("{ name: OTHER, account: APP, subjects: [other], replicas: 3 }");
-            assertSucceeds(cluster.plan());
-            halt(cluster, "n1", "n2", "n3");
-
-            assertThat(applyLastPlan(cluster)).contains("EVENTS`", EXPECTED_ID);
-            assertThat(cluster.publish("other", 1)).isTrue();
         }
     }
 
@@ -153,6 +156,14 @@ final class HaltedStreamIT {
                 .forEach(i -> assertThat(cluster.publish("events", 1)).isTrue());
         cluster.acknowledge(cluster.awaitNext("EVENTS", "worker"));
         cluster.makeLeader("EVENTS", "n1");
+    }
+
+    private static void haltWhileOneFollowerIsDown(FaultyCluster cluster) throws IOException {
+        cluster.moveMetaLeaderTo("n1");
+        cluster.restartAfter("n3", () -> {
+            await().until(() -> cluster.publish("events", 1));
+            halt(cluster, "n1", "n2");
+        });
     }
 
     private static void halt(FaultyCluster cluster, String... servers) {
