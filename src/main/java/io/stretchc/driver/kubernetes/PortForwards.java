@@ -11,9 +11,11 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,10 @@ public final class PortForwards implements AutoCloseable {
     /** How much longer than the first forward the others may take, since the API of a lost site does not respond. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
 
+    private static final boolean CAN_LISTEN_ON_RESERVED_PORT = "Linux".equals(System.getProperty("os.name"));
+
     private final Map<String, String> environment;
+    private final List<Socket> reservations = new ArrayList<>();
     private final Map<HostPort, Integer> localPorts = new HashMap<>();
     private final Set<Process> processes = ConcurrentHashMap.newKeySet();
     private final CountDownLatch anyListens = new CountDownLatch(1);
@@ -61,7 +66,7 @@ public final class PortForwards implements AutoCloseable {
                 .toList();
         var forwards = new PortForwards(environment, servers.size());
         for (ServerModel server : servers) {
-            int localPort = takeFreePort(takenPorts);
+            int localPort = forwards.takeFreePort(takenPorts);
             forwards.localPorts.put(server.clientAddress(), localPort);
             List<String> command = KubectlProcess.locate(
                     settings.targetOf(server.declaredSite())
@@ -77,12 +82,22 @@ public final class PortForwards implements AutoCloseable {
         return forwards;
     }
 
-    private static int takeFreePort(Set<Integer> taken) throws IOException {
+    /**
+     * Clients reconnect to the same port, so kubectl cannot choose it. A socket that is bound, but does not listen, keeps
+     * the kernel from giving the port to another process, also while the pod is down.
+     */
+    private int takeFreePort(Set<Integer> taken) throws IOException {
         while (true) {
-            try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                if (taken.add(socket.getLocalPort())) {
-                    return socket.getLocalPort();
-                }
+            var socket = new Socket();
+            reservations.add(socket);
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            int port = socket.getLocalPort();
+            if (!CAN_LISTEN_ON_RESERVED_PORT) {
+                socket.close();
+            }
+            if (taken.add(port)) {
+                return port;
             }
         }
     }
@@ -161,5 +176,12 @@ public final class PortForwards implements AutoCloseable {
     public void close() {
         onExit.close();
         stopProcesses();
+        for (Socket reservation : reservations) {
+            try {
+                reservation.close();
+            } catch (IOException e) {
+                // The port stays reserved until the command ends.
+            }
+        }
     }
 }

@@ -116,7 +116,7 @@ final class ExampleCluster implements SimulatedServers {
                 FenceServers.Cause.FAILOVER);
     }
 
-    private static ResolvedTopology topology(int limit) {
+    static ResolvedTopology topology(int limit) {
         return TOPOLOGIES.computeIfAbsent(String.valueOf(limit), text -> {
             try {
                 return Topologies.resolve(Files.readString(Path.of("src/docs/examples/kubernetes.yaml"))
