@@ -97,20 +97,55 @@ final class LabOfSuperClusterIT {
     @ValueSource(strings = {"2.10.27", "2.11.17"})
     @Tag("long")
     void aMovedStreamSurvivesACrashOfItsNewClusterRightAfterThePlan(String version) throws Exception {
+        change(startWithStreamToMove(version));
+        assertThat(run("observe", topology).snapshot().servers())
+                .as("the servers report what they have saved, so the plan assumes nothing")
+                .map(server -> Objects.requireNonNull(server.live().meta()))
+                .allMatch(view -> view.log() != null || view.isLogSaved());
+        assertStreamSurvivesCrashOfWest();
+    }
+
+    @Test
+    @Tag("long")
+    void aResumedRunAwaitsThePersistenceOfAMoveOnServersThatReportNoLog() throws Exception {
+        Files.writeString(Path.of(topology), startWithStreamToMove("2.9.25"));
+        Path plan = home.resolve("plan.yaml");
+        run("plan", topology, "-o", plan.toString());
+        String id = PlanFiles.readId(plan);
+        var builder = new ProcessBuilder("./stretchc", "apply", plan.toString(), "--approve", id)
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("apply.out").toFile());
+        builder.environment().put("STRETCHC_STATE", home.toString());
+        Process first = builder.start();
+        try {
+            await().until(() -> Journal.ofPlan(plan).values("begin", "step").contains("await-meta-snapshot"));
+        } finally {
+            first.destroyForcibly().waitFor();
+        }
+        assertThat(Journal.ofPlan(plan).values("done", "step")).doesNotContain("await-meta-snapshot");
+        assertThat(run("observe", topology).snapshot().servers())
+                .map(server -> Objects.requireNonNull(server.live().meta()))
+                .allMatch(view -> view.log() == null && !view.isLogSaved());
+
+        run("apply", plan.toString(), "--approve", id);
+
+        assertStreamSurvivesCrashOfWest();
+    }
+
+    /** Starts one server in each cluster, and returns the topology that moves their stream to the west. */
+    private String startWithStreamToMove(String version) throws Exception {
         String small = example.replace("2.12.15", version)
-                .replaceAll("(?m)^.*(name: \\w+_[23],|name: ORDERS_DR|name: EVENTS).*\n", "")
+                .replaceAll("(?m)^.*(name: \\w+_[23],|name: ORDERS_DR|name: EVENTS|sync_interval).*\n", "")
                 .replace("replicas: 3", "replicas: 1");
         Files.writeString(Path.of(topology), small);
         run("lab", "up", topology, "--ports", FIRST_PORT);
         try (TestClient client = connectToFirstServer()) {
             client.connection().jetStream().publish("orders.new", new byte[1]);
         }
+        return small.replace("placement: east }", "placement: west }");
+    }
 
-        change(small.replace("placement: east }", "placement: west }"));
-        assertThat(run("observe", topology).snapshot().servers())
-                .as("the servers report what they have saved, so the plan assumes nothing")
-                .map(server -> Objects.requireNonNull(server.live().meta()))
-                .allMatch(view -> view.log() != null || view.isLogSaved());
+    private void assertStreamSurvivesCrashOfWest() throws Exception {
         run("lab", "kill", "WEST");
         run("lab", "start", "west");
 

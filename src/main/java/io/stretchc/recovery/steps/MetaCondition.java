@@ -13,6 +13,7 @@ import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -173,10 +174,21 @@ public sealed interface MetaCondition extends Condition {
                                     .isEmpty()
                             || !holds(snapshot, server))
                     .toList();
-            return new MetaSnapshotSaved(
-                    unsaved,
-                    findLastIndex(unsaved, snapshot),
-                    findAssumptions(unsaved, snapshot, state -> !reportsLog(state), List.of()));
+            var assumed = new ArrayList<>(findAssumptions(unsaved, snapshot, state -> !reportsLog(state), List.of()));
+            assumed.addAll(findAssumptionsOfUnreachable(unsaved, snapshot));
+            return new MetaSnapshotSaved(unsaved, findLastIndex(unsaved, snapshot), assumed);
+        }
+
+        /** Otherwise a server that never reports its log would count as having saved it as soon as it responds. */
+        private static List<Assumption> findAssumptionsOfUnreachable(
+                List<ServerName> servers, ClusterSnapshot snapshot) {
+            return servers.stream()
+                    .filter(server ->
+                            snapshot.server(server).flatMap(ServerState::time).isEmpty())
+                    .flatMap(server -> snapshot.latestServerTime().stream()
+                            .map(now -> new Assumption(
+                                    server, now.plus(TIME_TO_SAVE).getEpochSecond(), /* needsSnapshot= */ false)))
+                    .toList();
         }
 
         /** With a meta leader, the log keeps growing, and the servers may never have saved all of it at the same time. */

@@ -80,6 +80,20 @@ final class MetaSnapshotSavedTest {
     }
 
     @Test
+    void aServerThatDoesNotRespondWhenTheStepBeginsIsAwaitedToo() {
+        ClusterSnapshot start = at("12:00:00", "2.10.27", null);
+        List<ServerName> silent = SERVERS.subList(0, 1);
+        List<ServerState> others = start.servers().stream()
+                .filter(server -> !silent.contains(server.name()))
+                .toList();
+
+        Condition awaited = new MetaSnapshotSaved(silent).startingAt(start.with(others, start.meta(), start.streams()));
+
+        assertThat(awaited.holds(at("12:01:15", "2.10.27", null))).isFalse();
+        assertThat(awaited.holds(at("12:01:16", "2.10.27", null))).isTrue();
+    }
+
+    @Test
     void aLogThatWasNotReportedIsUnknown() {
         var condition = new MetaSnapshotSaved(SERVERS);
         ClusterSnapshot snapshot = at("12:00:00", "2.12.15", null);
