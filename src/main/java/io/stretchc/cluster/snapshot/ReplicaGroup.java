@@ -42,6 +42,12 @@ public record ReplicaGroup(StreamState stream, String consumer, String name, Lis
                 && members.size() <= stream.config().replicas();
     }
 
+    /** Returns whether the name shows that the group had a single peer. Not every version keeps that name. */
+    public boolean beganWithOnePeer() {
+        Matcher parts = NAME.matcher(name);
+        return parts.matches() && Integer.parseInt(parts.group(1)) == 1;
+    }
+
     public boolean isOfStream() {
         return consumer.isEmpty();
     }

@@ -143,6 +143,7 @@ public final class ClusterFixture {
         public @Nullable ComparedReplicas comparison;
         public List<EnlargedGroup> enlargedGroups = List.of();
         public @Nullable Instant created;
+        public @Nullable String raftGroup;
         public @Nullable Instant firstMessageTime;
         public long ackPending = 2;
         public boolean consumerStalled;
@@ -476,6 +477,7 @@ public final class ClusterFixture {
                                 null,
                                 /* unassigned= */ false,
                                 s.created,
+                                s.raftGroup,
                                 s.flow,
                                 s.comparison)
                         .withEnlargedGroups(s.enlargedGroups));

@@ -29,8 +29,7 @@ final class FlowChecks {
             checkMirrorNotAhead(context, stream, findings);
         }
         for (OriginProgress copy : stream.live().originProgress()) {
-            Consumer<ProblemKind> report =
-                    kind -> findings.addStreamProblem(IV211, kind, stream, List.of(), "%s", copy.evidence());
+            Consumer<ProblemKind> report = kind -> reportCopy(context, stream, kind, copy.evidence(), findings);
             switch (copy.state()) {
                 case CURRENT, CATCHING_UP -> {}
                 case UNKNOWN, RECONNECTING -> addUndecided(IV211, context, stream, copy.evidence(), findings);
@@ -41,6 +40,12 @@ final class FlowChecks {
                 case ORIGIN_REPLACED -> report.accept(ProblemKind.ORIGIN_REPLACED);
             }
         }
+    }
+
+    private static void reportCopy(
+            CheckContext context, StreamState stream, ProblemKind kind, String evidence, FindingCollector findings) {
+        String cause = kind == COPYING_STALLED ? new KnownCauses(context).ofLostContact(stream) : "";
+        findings.addStreamProblem(IV211, kind, stream, List.of(), "%s%s", evidence, cause);
     }
 
     /** Load and the version can leave the flow unknown although every server has replied. */
@@ -75,8 +80,7 @@ final class FlowChecks {
             String text = origin.describe();
 
             if (origin.isDisconnected()) {
-                findings.addStreamProblem(
-                        IV211, kindOfDisconnection(context, stream, origin), stream, List.of(), "%s", text);
+                reportCopy(context, stream, kindOfDisconnection(context, stream, origin), text, findings);
             } else if (origin.isLagging()) {
                 String remedy = hasOneMember ? " If the lag does not fall within 5 minutes" + scaleUpRemedy : "";
                 findings.addStreamProblem(IV211, LAGS_ORIGIN, stream, List.of(), "%s%s", text, remedy);

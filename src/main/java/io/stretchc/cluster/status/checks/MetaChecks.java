@@ -90,8 +90,9 @@ final class MetaChecks {
                         && !context.membership().isPartner(m))
                 .toList();
         if (!absent.isEmpty()) {
-            findings.addMetaGroupProblem(IV102, SERVER_LEFT_OUT, absent, """
-                    %s [is|are] not in the meta group, so no streams can be placed there.""", absent);
+            findings.addMetaGroupProblem(
+                    IV102, SERVER_LEFT_OUT, absent, """
+                    %s [is|are] not in the meta group, so no streams can be placed there.%s""", absent, new KnownCauses(context).ofMissingMetaPeers(absent));
         }
         if (context.membership().sharesMetaGroup()) {
             return; // members that this topology lacks may belong to a connected cluster

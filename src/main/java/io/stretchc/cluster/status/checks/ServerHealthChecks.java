@@ -26,7 +26,7 @@ public final class ServerHealthChecks {
 
     static void checkHealth(CheckContext context, FindingCollector findings) {
         for (ServerState server : context.membership().responding()) {
-            server.stoppedReplicas().forEach(error -> reportStopped(server.name(), error, findings));
+            server.stoppedReplicas().forEach(error -> reportStopped(context, server.name(), error, findings));
             checkSubscriptions(context, server, findings);
             List<String> errors = server.healthErrors().stream()
                     .filter(error -> !error.stopped() && !context.unloaded().explains(server.name(), error))
@@ -91,12 +91,17 @@ public final class ServerHealthChecks {
         return text("On nats-server %s, that happens if %s.", leader.version(), String.join(", or if ", causes));
     }
 
-    private static void reportStopped(ServerName server, Failure error, FindingCollector findings) {
+    private static void reportStopped(
+            CheckContext context, ServerName server, Failure error, FindingCollector findings) {
         String replica =
                 error.consumer().isEmpty() ? "The replica" : text("The replica of consumer `%s`", error.consumer());
         String outlook = error.rejected()
                 ? "It rejects the `Nats-Expected-Last-Msg-Id` of a message in its Raft log."
                 : "It stays stopped until that server restarts.";
+        String knownCause = context.snapshot().stream(error.account(), error.stream())
+                .filter(stream -> error.consumer().isEmpty() && !error.rejected())
+                .map(stream -> new KnownCauses(context).ofStoppedReplica(stream, server))
+                .orElse("");
         findings.addStreamProblem(
                 IV203,
                 ProblemKind.REPLICA_STOPPED,
@@ -104,7 +109,7 @@ public final class ServerHealthChecks {
                 error.stream(),
                 List.of(server),
                 text("""
-                %s on `%s` has stopped after a write error. %s The server reports: %s""", replica, server, outlook, Messages.sanitizeSentence(error.text())));
+                %s on `%s` has stopped after a write error. %s The server reports: %s""", replica, server, outlook + knownCause, Messages.sanitizeSentence(error.text())));
     }
 
     /** Returns whether a member's replica of the stream itself has stopped. */

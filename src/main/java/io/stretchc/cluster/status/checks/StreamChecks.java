@@ -314,7 +314,7 @@ public final class StreamChecks {
         }
         List<Member> full = withFullStorage(context, stream, stream.members());
         if (full.isEmpty()) {
-            return "That is a quorum; an election takes up to 20 s.";
+            return "That is a quorum; an election takes up to 20 s." + new KnownCauses(context).ofMissingLeader(stream);
         }
         return text("That is a quorum, but storage is full on %s, and a server with full storage cannot lead.", full);
     }
@@ -457,7 +457,14 @@ public final class StreamChecks {
                     %s The replica has made no progress since the earlier snapshot. Check the server's log and disk,
                     then restart it with its store.""", describeLag(stuck));
         } else if (!lagging.isEmpty()) {
-            findings.addStreamProblem(IV203, CATCHING_UP, stream, lagging, "%s", describeLag(lagging));
+            findings.addStreamProblem(
+                    IV203,
+                    CATCHING_UP,
+                    stream,
+                    lagging,
+                    "%s%s",
+                    describeLag(lagging),
+                    new KnownCauses(context).ofLag(stream));
         }
     }
 
