@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Message;
+import io.nats.client.impl.Headers;
 import io.stretchc.real.FaultyCluster.Shape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -87,6 +89,54 @@ final class HaltedStreamIT {
             assertThat(cluster.awaitNext("EVENTS", "worker").metaData().streamSequence())
                     .isEqualTo(2);
             assertSucceeds(cluster.query("verify"));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aFailoverWithoutAMetaLeaderRecoversTheOtherStreamsAndSavesTheHaltedOne() throws Exception {
+        failOverBesideHaltedStream("2.15.4");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("failover")
+    void emptyStandInsElectNoLeaderBesideAHaltedSurvivor() throws Exception {
+        failOverBesideHaltedStream("2.14.11");
+    }
+
+    private void failOverBesideHaltedStream(String version) throws Exception {
+        String other = "  - { name: bar, account: acc1, subjects: [bar], replicas: 3, placement: ha1 }\n";
+        try (var lab = SiteLossLab.up(
+                        home, 23_100, version, text -> text.replace("\nstreams:\n", "\nstreams:\n" + other));
+                var client = TestClient.connect(LabEnv.parse(
+                                lab.runOk("lab", "env", "--account", "acc1").out())
+                        .options())) {
+            client.connection()
+                    .request("foo.a", new Headers().add(EXPECTED_ID, "wrong"), new byte[1], Duration.ofSeconds(5));
+            await().until(() -> lab.run("status", lab.topology()).unwrappedOut().contains("on `emea_1` has stopped"));
+            lab.runOk("lab", "kill", "us");
+            await().until(() -> !lab.observe().at("/meta/now/leader").isTextual());
+            lab.runOk("plan", lab.topology(), "--lost", "us", "-o", lab.plan().toString());
+
+            CommandRun run = lab.apply();
+
+            assertThat(run.code()).as(run.toString()).isEqualTo(3);
+            assertThat(run.err().replaceAll("\\s+", " "))
+                    .contains("Backed up the store of server `emea_1`", "because stream `acc1/foo` has halted");
+            assertThat(lab.readJournal().last().path("broken"))
+                    .singleElement()
+                    .asString()
+                    .contains("acc1/foo", EXPECTED_ID);
+            await().ignoreExceptions()
+                    .until(() -> client.connection()
+                                    .jetStream()
+                                    .publish("bar", new byte[1])
+                                    .getSeqno()
+                            > 0);
+            assertThat(lab.lastSequences()).contains(lab.messages());
+            assertThat(lab.run("status", lab.topology()).unwrappedOut())
+                    .contains("1 of 2 streams rejects writes", "in this order");
         }
     }
 

@@ -11,6 +11,7 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.ServerPingMonitor;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.observe.probe.HealthProbe;
 import io.stretchc.cluster.observe.probe.MetaBacklog;
 import io.stretchc.cluster.observe.probe.Observer;
 import io.stretchc.cluster.observe.probe.RaftGroupProbe;
@@ -344,6 +345,11 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
         return snapshot.streams().isEmpty()
                 ? snapshot
                 : new RaftGroupProbe(systemConnection(), POLLING_TIMEOUTS).probe(snapshot);
+    }
+
+    @Override
+    public ClusterSnapshot withStoppedReplicas(ClusterSnapshot snapshot) throws QueryFault {
+        return new HealthProbe(systemConnection(), POLLING_TIMEOUTS).probeOnce(snapshot);
     }
 
     @Override

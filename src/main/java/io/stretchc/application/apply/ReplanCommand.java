@@ -27,6 +27,7 @@ record ReplanCommand(ApplyOptions options, Plan plan, Path topology, Progress pr
             Reason.STREAM_SETTINGS_CHANGED,
             Reason.BACKUP_CHANGED,
             Reason.UNPLANNED_LOSS,
+            Reason.STREAM_HALTED,
             Reason.REQUIRED_REPLICA_LOST);
 
     /** After these, the cluster needs something else first, which {@code plan} finds by itself. */

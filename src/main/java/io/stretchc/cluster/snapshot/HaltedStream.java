@@ -2,6 +2,7 @@ package io.stretchc.cluster.snapshot;
 
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.release.Quorum;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,12 @@ public record HaltedStream(StreamState stream, List<ServerName> stopped, Replica
                         replica.lastSequence() == source.lastSequence() && replica.messages() == source.messages())
                 .map(Replica::server)
                 .toList();
+    }
+
+    /** Returns whether the peers that report a replica are too few for a quorum. */
+    public boolean hasOnlyMinorityLeft() {
+        int groupSize = stream.members().size();
+        return !Quorum.isReached(groupSize - unseenPeers().size(), groupSize);
     }
 
     /** Returns the peers that report no replica. They may have messages that all others lack. */

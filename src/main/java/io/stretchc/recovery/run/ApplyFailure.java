@@ -215,6 +215,8 @@ public final class ApplyFailure extends StretchcException {
         REQUIRED_REPLICA_LOST,
         /** A stream leader lacks messages that one of its replicas has. */
         LEADER_BEHIND_REPLICA,
+        /** The stream of a step has halted at a message that its replicas reject. */
+        STREAM_HALTED,
         /** A step could lose messages, because a replica lacks some. */
         REPLICA_DAMAGED,
         /** A restarted server is full, or has a write error. */

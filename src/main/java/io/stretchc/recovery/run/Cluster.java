@@ -95,6 +95,11 @@ public interface Cluster {
         return snapshot;
     }
 
+    /** Returns the snapshot with the replicas that have stopped after a write error, which polling leaves out. */
+    default ClusterSnapshot withStoppedReplicas(ClusterSnapshot snapshot) throws QueryFault {
+        return snapshot;
+    }
+
     /** Returns those of the groups that have a member which counts too few peers. */
     default List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
             throws QueryFault {

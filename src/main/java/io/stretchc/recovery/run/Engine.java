@@ -19,6 +19,7 @@ import io.stretchc.recovery.run.schedule.ParallelGroup;
 import io.stretchc.recovery.run.session.ApplySession;
 import io.stretchc.recovery.run.session.ClusterPoller;
 import io.stretchc.recovery.run.watch.CopyVerification;
+import io.stretchc.recovery.run.watch.HaltWatch;
 import io.stretchc.recovery.run.watch.WriteAvailability;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
@@ -214,7 +215,14 @@ public final class Engine {
      * @param threads the executor on which calls are made; each running chain can occupy a thread for seconds
      */
     public Engine(Setup setup, Progress progress, Executor threads) {
-        this(setup, progress, threads, blocked -> false, new ElapsedTimer(setup.clock()), new CopyVerification(setup));
+        this(
+                setup,
+                progress,
+                threads,
+                blocked -> false,
+                new ElapsedTimer(setup.clock()),
+                new CopyVerification(setup),
+                new HaltWatch(setup));
     }
 
     /**
@@ -229,10 +237,11 @@ public final class Engine {
             Executor threads,
             Predicate<Step> hasSuccessor,
             ElapsedTimer sinceStart,
-            CopyVerification copies) {
+            CopyVerification copies,
+            HaltWatch haltWatch) {
         this.setup = setup;
         this.sinceStart = sinceStart;
-        this.session = new ApplySession(setup, progress, threads, hasSuccessor, copies);
+        this.session = new ApplySession(setup, progress, threads, hasSuccessor, copies, haltWatch);
         this.splitBrainGuard =
                 new SplitBrainGuard(setup.plan(), setup.topology().backbone());
         this.poller = session.poller;
@@ -388,7 +397,7 @@ public final class Engine {
         return advanced;
     }
 
-    /** Advances a running chain. One that times out, or has a new risk, is set aside, so that other streams finish. */
+    /** Advances a running chain. One that times out, has a new risk or has halted is set aside, so that other streams finish. */
     private boolean advance(StepChain chain, ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         try {
             return chain.advance(snapshot, poller.previous());
@@ -397,16 +406,20 @@ public final class Engine {
                     && Optional.ofNullable(e.step())
                             .map(step -> step.action().stream())
                             .isPresent();
-            if (!e.hasReason(ApplyFailure.Reason.STEP_TIMED_OUT) && !isRiskToOneStream) {
+            if (!e.hasReason(ApplyFailure.Reason.STEP_TIMED_OUT) && !isRiskToOneStream && !isHalt(e)) {
                 throw e;
             }
             running.remove(chain);
             setAside.add(e);
-            if (setAside.size() > MAX_CHAINS_SET_ASIDE) {
+            if (setAside.stream().filter(failure -> !isHalt(failure)).count() > MAX_CHAINS_SET_ASIDE) {
                 throw setAside.get(0);
             }
             return false;
         }
+    }
+
+    private static boolean isHalt(ApplyFailure failure) {
+        return failure.hasReason(ApplyFailure.Reason.STREAM_HALTED);
     }
 
     /** Starts the waiting chains that fit into the limits, and returns them. */

@@ -116,13 +116,16 @@ final class StoppedReplicasTest {
     }
 
     @Test
-    void aFailoverListsAHaltedStreamThatLosesItsQuorum() {
+    void aFailoverListsAndSavesAHaltedStreamThatLosesItsQuorum() {
         haltOn("emea_1");
         world.killed("us_1", "us_2", "us_3").leaderless();
 
-        assertThat(VerifiedPlans.of(Topologies.STRETCH, world)
-                        .plan(new Scenario.Recover(new SiteName("us")))
-                        .losses())
+        Plan plan = VerifiedPlans.of(Topologies.STRETCH, world).plan(new Scenario.Recover(new SiteName("us")));
+
+        assertThat(plan.steps())
+                .flatMap(step -> step.action().serversToCopy())
+                .containsExactly(new ServerName("emea_1"));
+        assertThat(plan.losses())
                 .filteredOn(loss -> loss.id().equals(FOO))
                 .extracting(LossEntry::impact)
                 .containsExactly(LossEntry.Impact.ONE_COPY_ALIVE);

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * Requests the health check of each server. A stream or consumer fails it for a moment while an application creates or
  * deletes it, so a server that reports errors is asked a second time.
  */
-record HealthProbe(ClusterQuery system, Timeouts timeouts) {
+public record HealthProbe(ClusterQuery system, Timeouts timeouts) {
 
     /** A consumer's first election takes about this long. */
     private static final Duration SECOND_CHECK_DELAY = Duration.ofMillis(300);
@@ -57,9 +57,7 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
         var tasks = new ArrayList<Callable<ServerState>>();
         for (ServerState server : snapshot.servers()) {
             List<ObjectNode> requests = findSafeRequests(server, snapshot, unserved);
-            if (!snapshot.covers(server.cluster())
-                    || server.jetstream() != ServerState.JetStream.ENABLED
-                    || requests.isEmpty()) {
+            if (!isAsked(server, snapshot, requests)) {
                 tasks.add(() -> server);
             } else if (isAnyPeerDown) {
                 tasks.add(() -> server.withHealth(withoutGroupErrors(check(server, requests))));
@@ -67,6 +65,29 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
                 tasks.add(() -> server.withHealth(checkAndConfirm(server, requests)));
             }
         }
+        return collect(tasks, snapshot);
+    }
+
+    /** Returns the snapshot with the errors that need no second check, such as those of stopped replicas. */
+    public ClusterSnapshot probeOnce(ClusterSnapshot snapshot) throws QueryFault {
+        var tasks = new ArrayList<Callable<ServerState>>();
+        for (ServerState server : snapshot.servers()) {
+            List<ObjectNode> requests = findSafeRequests(server, snapshot, List.of());
+            tasks.add(() -> isAsked(server, snapshot, requests)
+                    ? server.withHealth(withoutGroupErrors(check(server, requests)))
+                    : server);
+        }
+        return collect(tasks, snapshot);
+    }
+
+    private static boolean isAsked(ServerState server, ClusterSnapshot snapshot, List<ObjectNode> requests) {
+        return snapshot.covers(server.cluster())
+                && server.jetstream() == ServerState.JetStream.ENABLED
+                && !requests.isEmpty();
+    }
+
+    private static ClusterSnapshot collect(List<Callable<ServerState>> tasks, ClusterSnapshot snapshot)
+            throws QueryFault {
         return snapshot.with(
                 JetStreamReader.runInParallel(tasks, Math.max(1, tasks.size())), snapshot.meta(), snapshot.streams());
     }

@@ -15,7 +15,6 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.release.Quorum;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -49,8 +48,7 @@ record HaltedStreams(PlanningContext context, List<Step> steps) {
     }
 
     private boolean losesQuorum(HaltedStream halted) {
-        int groupSize = halted.stream().members().size();
-        return !Quorum.isReached(groupSize - halted.unseenPeers().size(), groupSize)
+        return halted.hasOnlyMinorityLeft()
                 && steps.stream()
                         .flatMap(step -> Stream.ofNullable(step.action().removedMetaPeer()))
                         .anyMatch(removed -> halted.unseenPeers().stream()
@@ -71,8 +69,7 @@ record HaltedStreams(PlanningContext context, List<Step> steps) {
                 source.lastSequence(),
                 Messages.format("""
                         If the lost servers acknowledged messages after sequence %s, those are lost. The others are at risk too:
-                        the stream has halted on `%s`, and new peers start empty. Copy the store of that server before you
-                        approve this plan.""", source.lastSequence(), source.server()),
+                        the stream has halted on `%s`, and new peers start empty.""", source.lastSequence(), source.server()),
                 null);
     }
 

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.failover;
 
+import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -330,6 +331,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             }
             stream.orphanedReplica().ifPresent(replica -> servers.add(replica.server()));
         }
+        HaltedStream.in(context.snapshot()).stream()
+                .filter(HaltedStream::hasOnlyMinorityLeft)
+                .forEach(halted -> servers.add(halted.source().server()));
         if (!servers.isEmpty()) {
             steps.cluster().addStoreCopies(List.copyOf(servers));
         }

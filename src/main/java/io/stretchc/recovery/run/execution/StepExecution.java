@@ -229,6 +229,7 @@ public final class StepExecution {
             }
         }
         if (state != ExecutionState.CALLING) {
+            session.haltWatch.stopIfHalted(step, snapshot);
             repairs.startDueRepair(snapshot);
         }
         if (isReadyToCall(snapshot) && passesGuard(snapshot)) {
@@ -518,6 +519,7 @@ public final class StepExecution {
             warnings.add("Warning: " + cause + " `stretchc status` shows what to do.");
         }
         violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
+        session.brokenInvariants.addAll(session.haltWatch.findViolations(snapshot));
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         NewlyHaltedStreams.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.copies.describeWarnings(snapshot));

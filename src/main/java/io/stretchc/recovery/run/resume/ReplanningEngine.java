@@ -19,6 +19,7 @@ import io.stretchc.recovery.run.approval.ApprovalCheck;
 import io.stretchc.recovery.run.approval.StepWork;
 import io.stretchc.recovery.run.resume.SuccessorPlanner.Result;
 import io.stretchc.recovery.run.watch.CopyVerification;
+import io.stretchc.recovery.run.watch.HaltWatch;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
@@ -50,8 +51,12 @@ import org.slf4j.LoggerFactory;
 public final class ReplanningEngine {
     private static final Logger LOG = LoggerFactory.getLogger(ReplanningEngine.class);
 
-    private static final Set<Reason> AVOIDABLE_FAILURES =
-            EnumSet.of(Reason.STEP_TIMED_OUT, Reason.CALL_FAILED, Reason.UNPLANNED_LOSS, Reason.REQUIRED_REPLICA_LOST);
+    private static final Set<Reason> AVOIDABLE_FAILURES = EnumSet.of(
+            Reason.STEP_TIMED_OUT,
+            Reason.CALL_FAILED,
+            Reason.UNPLANNED_LOSS,
+            Reason.REQUIRED_REPLICA_LOST,
+            Reason.STREAM_HALTED);
 
     private final Engine.Setup approved;
     private final Progress progress;
@@ -129,7 +134,8 @@ public final class ReplanningEngine {
                     threads,
                     blocked -> findsSuccessor(blocked, pauseAfter),
                     sinceStart,
-                    copies);
+                    copies,
+                    new HaltWatch(approved));
             try {
                 Engine.End end = engine.run(pauseAfter);
                 explainFailedChecks(end);
@@ -179,7 +185,9 @@ public final class ReplanningEngine {
         }
         engine.awaitCallsInFlight();
         // A removal that was only held up by an unlisted loss may be the successor's first change again.
-        Result result = planAround(failure.hasReason(Reason.UNPLANNED_LOSS) ? null : failed, pauseAfter);
+        // No successor has a step for a halted stream, so none runs into it again.
+        boolean isCauseKnown = failure.hasReason(Reason.UNPLANNED_LOSS) || failure.hasReason(Reason.STREAM_HALTED);
+        Result result = planAround(isCauseKnown ? null : failed, pauseAfter);
         if (result instanceof Result.Found found) {
             return found.plan();
         }

@@ -28,6 +28,7 @@ import io.stretchc.recovery.run.guard.ReplicaGuard;
 import io.stretchc.recovery.run.watch.CopyVerification;
 import io.stretchc.recovery.run.watch.DeletedStreams;
 import io.stretchc.recovery.run.watch.FormerPeers;
+import io.stretchc.recovery.run.watch.HaltWatch;
 import io.stretchc.recovery.run.watch.TagPropagation;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
@@ -67,6 +68,7 @@ public final class ApplySession {
     final ReplicaGuard replicaGuard;
     public final AbandonedStreams abandonedStreams;
     public final DeletedStreams deletedStreams;
+    public final HaltWatch haltWatch;
     final ConsumerRepairs consumerRepairs;
     public final ClusterPoller poller;
     public final CopyVerification copies;
@@ -104,7 +106,8 @@ public final class ApplySession {
             Progress progress,
             Executor threads,
             Predicate<Step> hasSuccessor,
-            CopyVerification copies) {
+            CopyVerification copies,
+            HaltWatch haltWatch) {
         this.copies = copies;
         this.hasSuccessor = hasSuccessor;
         this.setup = setup;
@@ -119,6 +122,7 @@ public final class ApplySession {
         this.approvalGuard = new ApprovalGuard(this, approval);
         this.deletedStreams =
                 new DeletedStreams(setup.plan(), setup.cluster(), setup.clock(), permanentlyLostServers());
+        this.haltWatch = haltWatch;
         this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.clock(), progress);
         for (Step step : plan().steps()) {
             StreamId stream = step.action().stream();

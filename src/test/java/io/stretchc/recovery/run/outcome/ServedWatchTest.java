@@ -13,6 +13,7 @@ import io.stretchc.recovery.run.SimulatedRun;
 import io.stretchc.recovery.run.outcome.ServedWatch.State;
 import io.stretchc.recovery.run.session.ApplySession;
 import io.stretchc.recovery.run.watch.CopyVerification;
+import io.stretchc.recovery.run.watch.HaltWatch;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,8 +26,8 @@ class ServedWatchTest {
 
     private final SimulatedRun run = SimulatedRun.of("upgrade", "2.12.15");
     private final Engine.Setup setup = run.setup();
-    private final ApplySession session =
-            new ApplySession(setup, new Progress(), Runnable::run, blocked -> false, new CopyVerification(setup));
+    private final ApplySession session = new ApplySession(
+            setup, new Progress(), Runnable::run, blocked -> false, new CopyVerification(setup), new HaltWatch(setup));
     private final ServedWatch watch = new ServedWatch(session, Served.nothing(SERVER), ServedWatch.Origin.THIS_RUN);
 
     @BeforeEach

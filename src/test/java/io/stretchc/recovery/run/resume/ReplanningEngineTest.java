@@ -19,6 +19,7 @@ import io.stretchc.recovery.run.SimulatedRun;
 import io.stretchc.recovery.run.SimulatedServers;
 import io.stretchc.recovery.run.session.ApplySession;
 import io.stretchc.recovery.run.watch.CopyVerification;
+import io.stretchc.recovery.run.watch.HaltWatch;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.StepId;
@@ -308,8 +309,13 @@ class ReplanningEngineTest {
     @CsvSource({"2.12.15, 0", "2.15.3, 3"})
     void theNameOfAStandInIsNotThatOfAPermanentlyLostServer(String version, int lostServers) {
         Engine.Setup setup = SimulatedRun.of("recover", version).setup();
-        var session =
-                new ApplySession(setup, new Progress(), Runnable::run, blocked -> false, new CopyVerification(setup));
+        var session = new ApplySession(
+                setup,
+                new Progress(),
+                Runnable::run,
+                blocked -> false,
+                new CopyVerification(setup),
+                new HaltWatch(setup));
 
         assertThat(session.permanentlyLostServers()).hasSize(lostServers);
     }
