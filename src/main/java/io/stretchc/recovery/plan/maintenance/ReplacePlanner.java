@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
+import io.stretchc.recovery.plan.builder.SiteSpreader;
 import io.stretchc.recovery.plan.builder.UnreachableMembers;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Replace the lost server in each of its streams.
  *   <li>Remove it from the meta group. This comes last: on 2.10.27, streams kept a peer of unknown name if a server
  *       joined after the removal. Removing first is only for a lost quorum (2.15).
+ *   <li>Move each new replica that nats-server has put into the wrong site.
  *   <li>Move the leaders of those streams to their preferred sites, and verify the cluster.
  * </ol>
  */
@@ -193,7 +195,8 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
     }
 
     /**
-     * Refuses if the new replica could go to an unreachable server or to no server, or leave the stream in fewer sites.
+     * Refuses if the new replica could go to an unreachable server or to no server. Only a requested successor is refused
+     * if the stream could end up in fewer sites: a replacement is in the right site, so a later move can correct that.
      */
     private void checkNewReplicaIsSafe(StreamAssessment stream, ServerName successor) {
         List<ServerName> stayingPeers = Lists.without(stream.peers(), List.of(lostServer));
@@ -209,9 +212,8 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                 Start [it|them], then run this command again.""", stream.id(), deadCandidates);
             return;
         }
-        var spread = new SiteSpread(context);
         List<ServerName> candidates = placements.forStream(stream).candidates(stream.tags(), stayingPeers);
-        if (candidates.isEmpty() || !spread.keepsSites(stayingPeers, List.of(lostServer), candidates)) {
+        if (candidates.isEmpty() || (requestedSuccessor != null && mayLoseSite(stream))) {
             String problem = candidates.isEmpty()
                     ? Messages.quote(successor) + " cannot take a replica"
                     : "with " + Messages.quote(successor) + " its replicas could span fewer sites";
@@ -226,6 +228,13 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                     problem,
                     context.failureScopeOf(lostServer));
         }
+    }
+
+    /** nats-server chooses the new peer among all servers of the placement, without regard to sites. */
+    private boolean mayLoseSite(StreamAssessment stream) {
+        List<ServerName> stayingPeers = Lists.without(stream.peers(), List.of(lostServer));
+        List<ServerName> candidates = placements.forStream(stream).candidates(stream.tags(), stayingPeers);
+        return !new SiteSpread(context).keepsSites(stayingPeers, List.of(lostServer), candidates);
     }
 
     @Override
@@ -257,7 +266,9 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
             withoutCredentials.forEach(stream -> steps.streams()
                     .awaitReplicas(stream, stream.replicas(), List.of(lostServer))
                     .addWithReason(replaceReason));
+            restoreSpread(affectedStreams);
         } else {
+            restoreSpread(byCredentials.getOrDefault(true, List.of()));
             withoutCredentials.forEach(
                     stream -> new OwnerCommands(context, stream).leaveStalePeers(findings, List.of(lostServer)));
         }
@@ -269,6 +280,12 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         String nothingToDoReason = Messages.format("""
                 `%s` has already replaced `%s`, which is no longer a peer of the meta group or of any stream.""", successor.name(), lostServer);
         return finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, strategy, nothingToDoReason);
+    }
+
+    private void restoreSpread(List<StreamAssessment> streams) {
+        var spreader = new SiteSpreader(context, placements, moves, steps.projected());
+        streams.stream().filter(this::mayLoseSite).forEach(stream -> spreader.spread(stream, Optional.empty()));
+        spreader.addWarning(findings);
     }
 
     private static String describeRemainingReplicas(List<StreamAssessment> withoutCredentials) {

@@ -139,6 +139,24 @@ final class QuorumSpreaderTest {
                         STREAM, List.of(new ServerName("a1"), new ServerName("a2")), 1, List.of("dc:c")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2 2 1, a1 c1 b1, true", "2 2 1, a1 c1 b1, false", "3 3, a1 a2 b1, true", "3 3, a1 a2 b1, false"})
+    void aLostServerIsReplacedAlthoughAnotherSiteCouldGetItsReplica(String sizes, String peers, boolean credentials) {
+        ResolvedTopology topology = topology(sizes, "");
+        List<String> before = List.of(peers.split(" ", -1));
+        ClusterFixture world = withStream(topology, before).killed("b1");
+        var replace = new Scenario.Replace(new ServerName("b1"), null);
+
+        Plan plan = credentials
+                ? plan(topology, world, replace)
+                : LostSite.planned(planWithoutCredentials(topology, world, replace));
+
+        String spareOfSiteA = before.contains("a2") ? "a3" : "a2";
+        List<String> misplaced = List.of(before.get(0), before.get(1), spareOfSiteA);
+        assertThat(possibleResults(topology, misplaced, plan))
+                .allMatch(result -> result.stream().anyMatch(peer -> peer.startsWith("b")));
+    }
+
     @Test
     void aDrainMovesTheReplicaOfTheDrainedServer() {
         ResolvedTopology topology = topology("2 2 1", "");
