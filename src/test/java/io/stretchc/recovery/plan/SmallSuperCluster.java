@@ -119,6 +119,11 @@ public record SmallSuperCluster(String version, List<Integer> sizes, boolean isS
 
     /** Returns the topology of some of the sites, with these declarations of streams. */
     public ResolvedTopology topology(List<String> declaredSites, List<String> streams) {
+        return Topologies.resolve(declare(declaredSites, streams));
+    }
+
+    /** Returns the text of that topology. */
+    String declare(List<String> declaredSites, List<String> streams) {
         var text = new StringBuilder("""
                 format: 1
                 cluster: { name: WORLD, server_version: %s }
@@ -144,7 +149,7 @@ public record SmallSuperCluster(String version, List<Integer> sizes, boolean isS
         if (isStretched) {
             placements.add("{ name: %1$s, cluster: %1$s }".formatted(STRETCHED));
         }
-        return Topologies.resolve(text + "placements: " + placements + "\n");
+        return text + "placements: " + placements + "\n";
     }
 
     /** Returns what the servers that are not dead report. Without a leader, nobody lists the streams of dead servers. */

@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -185,6 +186,23 @@ final class SmallSuperClustersTest {
                         .contains(new ClusterAction.AwaitMetaSnapshot(
                                 ServerModel.names(shape.topology().backbone().voters()))))
                 .isEqualTo(mustWait);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.14.11, C, true", "2.14.11, A, false", "2.15.4, C, false"})
+    void aMoveThatAServerWouldNotPersistIsRefused(String version, String cluster, boolean isRefused) {
+        SmallSuperCluster shape = SmallSuperCluster.of(version, 3, 3, 3);
+        var three = new Placed("three-a", "A", shape.clusterServers("a"));
+        String topology = shape.declare(shape.sites(), List.of(three.declaration(cluster)))
+                .replace("name: c_1,", "name: c_1, extra: { jetstream: { meta_compact: 10000 } },");
+
+        PlanResult result = SmallSuperCluster.plan(Topologies.resolve(topology), shape.observe(List.of()), CHANGE);
+
+        List<Refusal> refusals = result instanceof PlanResult.Refused refused ? refused.reasons() : List.of();
+        assertThat(refusals).hasSize(isRefused ? 1 : 0).allSatisfy(refusal -> {
+            assertThat(refusal.problem()).contains("`c_1` postpones");
+            assertThat(refusal.remedy()).contains("meta_compact");
+        });
     }
 
     @Test

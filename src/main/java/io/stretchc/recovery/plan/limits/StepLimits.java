@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.limits;
 
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -10,6 +11,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the steps that a limit of the servers or of an account would reject, whatever the scenario. */
 public final class StepLimits {
@@ -31,7 +33,21 @@ public final class StepLimits {
             refusals.addAll(new AccountStorage(context).findRefusals());
         }
         refusals.addAll(loads.findRefusals());
+        refusePostponedPersistence(context, actions).ifPresent(refusals::add);
         return findRejections(context, actions, refusals);
+    }
+
+    private static Optional<Refusal> refusePostponedPersistence(PlanningContext context, List<Action> actions) {
+        List<ServerName> postponing = context.cluster().findPostponingMetaSnapshots();
+        if (postponing.isEmpty() || actions.stream().noneMatch(action -> action.is(Trait.AWAITS_PERSISTENCE))) {
+            return Optional.empty();
+        }
+        return Optional.of(Refusal.of(Refusal.Reason.SERVER_LIMIT, """
+                A crash could empty the streams that move to another cluster. On nats-server %s, a move is safe only
+                after the next Raft snapshot of the meta group, which %s [postpones|postpone].
+
+                Remove `meta_compact` and `meta_compact_size` from the topology, then run this command again. You can
+                set them again after the move.""", context.version(), postponing));
     }
 
     /** Announces the steps of a failover that a limit will reject, and that its planner could not avoid. */
