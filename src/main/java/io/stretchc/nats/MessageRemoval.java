@@ -74,7 +74,9 @@ public record MessageRemoval(JetStreamClient account, MessageReader reader) {
         var lastPurged = new TreeMap<String, Long>();
         var keptSubjects = new HashSet<String>();
         var rest = new SequenceSet.Builder();
-        new SubjectListing(reader, account).forEach(1, unwanted.last(), (subject, sequence) -> {
+        new SubjectListing(reader, account).forEach(1, unwanted.last(), message -> {
+ String subject = message.subject();
+ long sequence = message.sequence();
             if (!unwanted.contains(sequence)) {
                 keptSubjects.add(subject);
             } else if (keptSubjects.contains(subject) || Subjects.hasWildcard(subject)) {

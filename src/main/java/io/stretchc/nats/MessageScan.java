@@ -1,5 +1,6 @@
 package io.stretchc.nats;
 
+import java.time.Instant;
 import io.nats.client.ConsumerContext;
 import io.nats.client.FetchConsumeOptions;
 import io.nats.client.FetchConsumer;
@@ -111,7 +112,7 @@ final class MessageScan implements AutoCloseable {
     }
 
     /** A message without its payload. */
-    record Entry(long sequence, String subject, RawHeaders headers) {}
+    record Entry(long sequence, String subject, Instant time, RawHeaders headers) {}
 
     /** Returns the next message; empty after the last one. */
     Optional<Entry> next() throws IOException, QueryFault {
@@ -140,7 +141,7 @@ final class MessageScan implements AutoCloseable {
             }
             position = message.metaData().streamSequence();
             pending = message.metaData().pendingCount();
-            return Optional.of(new Entry(position, message.getSubject(), RawHeaders.parse(message.getData())));
+            return Optional.of(new Entry(position, message.getSubject(), message.metaData().timestamp().toInstant(), RawHeaders.parse(message.getData())));
         } catch (JetStreamStatusCheckedException | JetStreamApiException e) {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {

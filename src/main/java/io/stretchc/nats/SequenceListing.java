@@ -1,5 +1,6 @@
 package io.stretchc.nats;
 
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.MessageReader;
@@ -61,7 +62,7 @@ public record SequenceListing(
                     "stream `%s` reports %s [message|messages], but lists %s",
                     reader.stream(), messages, stored.size()));
         }
-        return describe(info, stored);
+        return describe(info, stored, Optional.of(toSet(state.at("/lost/msgs"))));
     }
 
     private StoredSequences fromMessages(JsonNode info) throws QueryFault {
@@ -70,17 +71,19 @@ public record SequenceListing(
         long last = Math.min(
                 end, reader.findLastStored().map(StoredMessage::sequence).orElse(0L));
         var stored = new SequenceSet.Builder();
-        new SubjectListing(reader, account).forEach(first, last, (subject, sequence) -> stored.add(sequence));
-        return describe(info, stored.build());
+        new SubjectListing(reader, account).forEach(first, last, message -> stored.add(message.sequence()));
+        boolean isInMemory = info.at("/config/storage").asText().equals("memory");
+        return describe(info, stored.build(), isInMemory ? Optional.of(SequenceSet.EMPTY) : Optional.empty());
     }
 
-    private static StoredSequences describe(JsonNode info, SequenceSet stored) {
+    private static StoredSequences describe(JsonNode info, SequenceSet stored, Optional<SequenceSet> lost) {
         long last = info.at("/state/last_seq").asLong();
         long messages = info.at("/state/messages").asLong();
         long start = messages == 0 ? last + 1 : info.at("/state/first_seq").asLong();
         return new StoredSequences(
                 stored,
-                toSet(info.at("/state/lost/msgs")),
+                lost,
+ ApiValues.parseTime(info.at("/cluster/leader_since").asText()),
                 last,
                 new StoredSequences.Usage(
                         start, messages, info.at("/state/bytes").asLong()),

@@ -6,13 +6,13 @@ import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists the subjects and sequences of the messages in a stream. It reads their headers through a consumer. Where that
+ * Lists the sequences, subjects and times of the messages in a stream. It reads their headers through a consumer. Where that
  * fails, as at {@code max_consumers}, it requests the rest one by one.
  *
  * @param account null if no consumer may be created
@@ -28,21 +28,19 @@ public record SubjectListing(MessageReader reader, @Nullable JetStreamClient acc
      *
      * @param last at most the sequence of the last message
      */
-    public void forEach(long first, long last, ObjLongConsumer<String> action) throws QueryFault {
+    public void forEach(long first, long last, Consumer<StoredMessage> action) throws QueryFault {
         long next = account == null ? first : scan(account, first, last, action);
-        for (StoredMessage message : reader.readAll(">", next, last)) {
-            action.accept(message.subject(), message.sequence());
-        }
+        reader.readAll(">", next, last).forEach(action);
     }
 
     /** Returns the first sequence that it has not read. */
-    private long scan(JetStreamClient client, long first, long last, ObjLongConsumer<String> action) throws QueryFault {
+    private long scan(JetStreamClient client, long first, long last, Consumer<StoredMessage> action) throws QueryFault {
         long next = first;
         try (var scan = new MessageScan(client, reader, first, last, CONCURRENT_SCANS)) {
             for (Optional<MessageScan.Entry> message = scan.next(); message.isPresent(); message = scan.next()) {
                 long sequence = message.get().sequence();
                 if (sequence <= last) {
-                    action.accept(message.get().subject(), sequence);
+                    action.accept(new StoredMessage(sequence, message.get().subject(), message.get().time(), /* provenance= */ null));
                 }
                 next = sequence + 1;
             }

@@ -70,6 +70,45 @@ final class MirroredLossIT {
     }
 
     @Test
+    void checkpointFindsSequencesThatWereReusedBeforeTheLastRestart() throws Exception {
+        try (var pair = new MirroredPair(home, VERSION, 1, FIRST_PORT, """
+                - { name: LEDGER, account: APP, subjects: [ledger], max_bytes: 100KB }
+                - { name: INTACT, account: APP, subjects: [intact] }
+                """)) {
+            pair.deploy();
+            Connection west = pair.connect(WEST);
+            Connection east = pair.connect(EAST);
+            east.jetStream().publish("intact", new byte[1]);
+            publishToLedger(east, west, 40);
+            pair.kill(EAST);
+            Path blocks = home.resolve("data/east_1/jetstream/APP/streams/LEDGER/msgs");
+            Files.delete(blocks.resolve("2.blk"));
+            Files.deleteIfExists(blocks.resolve("index.db"));
+            pair.boot(EAST);
+            east = pair.connect(EAST);
+            assertThat(stateOf(east, "LEDGER").getLastSequence()).isLessThan(40);
+            publishToLedger(east, west, 20);
+            pair.restart(EAST);
+            east = pair.connect(EAST);
+
+            CommandRun first = pair.run("checkpoint");
+            east.jetStreamManagement().deleteMessage("LEDGER", 40);
+            CommandRun second = pair.run("checkpoint");
+
+            assertThat(List.of(first.code(), second.code())).containsOnly(ExitCode.REFUSED.number());
+            assertThat(first.out() + first.err()).contains("APP/LEDGER").doesNotContain("APP/INTACT");
+            assertThat(west.jetStreamManagement().getMessage("LEDGER", 40).getData()).hasSize(1000);
+        }
+    }
+
+    private static void publishToLedger(Connection east, Connection west, int count) throws Exception {
+        for (int i = 0; i < count; i++) {
+            east.jetStream().publish("ledger", new byte[1000]);
+        }
+        awaitMirror(east, west, "LEDGER");
+    }
+
+    @Test
     void failoverLeavesARenamedObjectOnlyItsNewName() throws Exception {
         try (var pair = new MirroredPair(home, VERSION, 1, FIRST_PORT, "- { object: DOCS, account: APP }")) {
             pair.deploy();

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads single messages of the live clusters, with the credentials of their accounts. */
@@ -122,14 +122,14 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     }
 
     @Override
-    public void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)
+    public void listMessages(SiteName site, StreamId stream, long first, long last, Consumer<StoredMessage> action)
             throws QueryFault {
         long end = Math.min(
                 last, findLast(site, stream).map(StoredMessage::sequence).orElse(0L));
         JetStreamClient client = connections.findClient(site, stream.account());
-        if (client == null && end - first > MAX_SINGLE_READS) {
+        if (client == null && end - first > MAX_SINGLE_READS && reader(site, stream).readInfo().at("/state/messages").asLong() > MAX_SINGLE_READS) {
             throw QueryFault.lost(Messages.format(
-                    "stream `%s` has too many messages to compare after a restart. Run `checkpoint`, which does that",
+                    "stream `%s` has too many messages to tell deleted from lost ones. Run `checkpoint`, which does that",
                     stream));
         }
         if (first <= end) {

@@ -1,15 +1,17 @@
 package io.stretchc.cluster.snapshot;
 
+import java.util.Optional;
 import java.time.Instant;
 
 /**
  * The sequences under which a stream has messages.
  *
- * @param lost those that the leader has found corrupt in its store; nobody has deleted these
+ * @param lost those that the leader has found corrupt in its store, and that nobody has deleted; empty if it is unknown which
+ * @param leaderSince when the leader was elected; empty if the stream has no Raft group
  * @param lastSequence up to this, every sequence that is not in {@code stored} has been removed
  * @param time when the stream was read, by the clock of its leader
  */
-public record StoredSequences(SequenceSet stored, SequenceSet lost, long lastSequence, Usage usage, Instant time) {
+public record StoredSequences(SequenceSet stored, Optional<SequenceSet> lost, Optional<Instant> leaderSince, long lastSequence, Usage usage, Instant time) {
     /**
      * What counted towards the limits of the stream when it had that last sequence.
      *

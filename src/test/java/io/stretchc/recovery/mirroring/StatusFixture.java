@@ -41,7 +41,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -316,8 +316,7 @@ public final class StatusFixture implements StreamHistory {
         long last = readLastSequence(site, stream);
         return new StoredSequences(
                 stored,
-                SequenceSet.EMPTY,
-                last,
+Optional.of(SequenceSet.EMPTY), Optional.empty(), last,
                 new StoredSequences.Usage(stored.isEmpty() ? last + 1 : stored.first(), stored.size(), stored.size()),
                 NOW);
     }
@@ -338,11 +337,11 @@ public final class StatusFixture implements StreamHistory {
     }
 
     @Override
-    public void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)
+    public void listMessages(SiteName site, StreamId stream, long first, long last, Consumer<StoredMessage> action)
             throws QueryFault {
         read(site, stream)
                 .filter(message -> message.sequence() >= first && message.sequence() <= last)
-                .forEach(message -> action.accept(message.subject(), message.sequence()));
+                .forEach(action);
     }
 
     @Override

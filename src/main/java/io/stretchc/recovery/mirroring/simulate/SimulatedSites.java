@@ -44,7 +44,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Two clusters as far as mirroring concerns them. A mirror catches up whenever the sites are observed. */
@@ -246,12 +246,11 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     }
 
     @Override
-    public void listSubjects(SiteName site, StreamId id, long first, long last, ObjLongConsumer<String> action) {
+    public void listMessages(SiteName site, StreamId id, long first, long last, Consumer<StoredMessage> action) {
         get(site, id)
                 .messages
                 .subMap(first, true, last, true)
-                .keySet()
-                .forEach(sequence -> action.accept("", sequence));
+.forEach((sequence, time) -> action.accept(new StoredMessage(sequence, "", time, /* provenance= */ null)));
     }
 
     @Override
@@ -339,8 +338,8 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
         SiteStream.Contents contents = stream.describe().stored();
         return new StoredSequences(
                 SequenceSet.of(stream.messages.keySet().stream().mapToLong(Long::longValue)),
-                SequenceSet.EMPTY,
-                stream.lastSequence,
+Optional.of(SequenceSet.EMPTY), Optional.empty(),
+ stream.lastSequence,
                 new StoredSequences.Usage(contents.startSequence(), contents.messages(), contents.bytes()),
                 now);
     }

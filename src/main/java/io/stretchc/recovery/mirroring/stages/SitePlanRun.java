@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Applies the plan of a site so that its restarts turn few deletions into {@link PossibleLosses}. No checkpoint runs meanwhile.
- * But the plan restarts one replica at a time and compares it with the others, so those that end complete have lost nothing.
+ * Applies the plan of a site so that its restarts and moves turn few deletions into {@link PossibleLosses}. No checkpoint runs
+ * meanwhile. But the plan compares each restarted or new replica with the others, so those that end complete have lost nothing.
  */
 record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage stage) {
     void apply(StageRun run) throws ApplyFailure, QueryFault, RecorderFault {
-        if (!restartsServers()) {
+        if (!replacesProcesses()) {
             applyPlan();
             return;
         }
@@ -46,10 +46,10 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
         setup.sites().applySitePlan(stage);
     }
 
-    private boolean restartsServers() {
+    private boolean replacesProcesses() {
         Plan plan = stage.plan();
         return plan != null
-                && plan.steps().stream().anyMatch(step -> step.action().is(Trait.RESTARTS_SERVER));
+                && plan.steps().stream().anyMatch(step -> step.action().is(Trait.RESTARTS_SERVER) || step.action().is(Trait.CHANGES_REPLICAS));
     }
 
     /** This is the work of the checkpoints that give way to the run. The next one reports any obstacle that is left. */
@@ -75,8 +75,7 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
     /** An unreadable record is no evidence, and no reason to keep the plan from running. */
     private boolean isCompared(MirroredState state, StreamId id) {
         try {
-            return LossRecord.findUncomparedRestart(state, stage.site(), id, history())
-                    .isEmpty();
+            return LossRecord.isUnchanged(state, stage.site(), id, history());
         } catch (QueryFault e) {
             return false;
         }

@@ -15,11 +15,10 @@ import org.jspecify.annotations.Nullable;
  * The server processes that have the reachable replicas of a stream.
  *
  * @param ids the start of each server ID, which is new at each start
- * @param leader one of these; empty if the stream has no leader
  * @param lastRestart when a server of the site last started; empty if the stream is younger
  */
-public record ReplicaProcesses(Set<String> ids, String leader, Optional<Instant> lastRestart) {
-    public static final ReplicaProcesses NONE = new ReplicaProcesses(Set.of(), "", Optional.empty());
+public record ReplicaProcesses(Set<String> ids, Optional<Instant> lastRestart) {
+    public static final ReplicaProcesses NONE = new ReplicaProcesses(Set.of(), Optional.empty());
 
     /** So many random characters are unique, and keep the records of thousands of streams small. */
     private static final int ID_LENGTH = 16;
@@ -32,13 +31,9 @@ public record ReplicaProcesses(Set<String> ids, String leader, Optional<Instant>
                 .flatMap(replica -> snapshot.server(replica.server()).stream())
                 .map(ReplicaProcesses::idOf)
                 .collect(Collectors.toSet());
-        String leader = Optional.ofNullable(stream.live().leader())
-                .flatMap(snapshot::server)
-                .map(ReplicaProcesses::idOf)
-                .orElse("");
         Instant created = stream.live().latestCreation();
         boolean isYounger = created != null && created.isAfter(lastStart);
-        return new ReplicaProcesses(ids, leader, isYounger ? Optional.empty() : Optional.of(lastStart));
+        return new ReplicaProcesses(ids, isYounger ? Optional.empty() : Optional.of(lastStart));
     }
 
     private static String idOf(ServerState server) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 
 /** Reads single messages of the streams in both sites. Implementations must be thread-safe. */
 public interface StreamHistory {
@@ -39,8 +39,8 @@ public interface StreamHistory {
     /** Returns the messages that describe a renamed object under its former name. It takes a request for each object. */
     SequenceSet listFormerObjectNames(SiteName site, StreamId store) throws QueryFault;
 
-    /** Passes the subjects and sequences of the messages in a range to an action, in order. */
-    void listSubjects(SiteName site, StreamId stream, long first, long last, ObjLongConsumer<String> action)
+    /** Passes the messages in a range to an action, in order. Only their sequences, subjects and times are known. */
+    void listMessages(SiteName site, StreamId stream, long first, long last, Consumer<StoredMessage> action)
             throws QueryFault;
 
     /** Returns whether so many messages of a subject follow a sequence. It takes a request for each. */

@@ -117,7 +117,7 @@ public final class Deletions {
         // A switchover has looked for these before it stopped the writes.
         OptionalLong reused = context.isUndecided()
                 ? OptionalLong.empty()
-                : PossibleLosses.of(context, pair, history).findReusedSequence();
+                : PossibleLosses.of(context, pair, history).searchForReusedSequence();
         if (reused.isPresent()) {
             return new Comparison(
                     pair,

@@ -42,17 +42,22 @@ public record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, 
                 .orElse(EMPTY);
     }
 
-    /** Returns the last restart in a site, unless the leader of the stream there has been running since it was compared. */
-    public static Optional<Instant> findUncomparedRestart(
-            MirroredState state, SiteName site, StreamId stream, StreamHistory history) throws QueryFault {
+    /**
+     * Returns whether the replicas of a stream in a site are exactly the processes that were last compared. One that has
+     * started, joined or left since may have led with an incomplete store, which its followers copy when they catch up.
+     */
+    public static boolean isUnchanged(MirroredState state, SiteName site, StreamId stream, StreamHistory history)
+            throws QueryFault {
         ReplicaProcesses processes = state.processesOf(site, stream);
+        boolean wasCompared = false;
         for (SiteName holder : state.sites().keySet()) {
-            if (processes.lastRestart().isEmpty()
-                    || read(history, holder, stream).covers(site, processes)) {
-                return Optional.empty();
+            Set<String> ids = read(history, holder, stream).compared().get(site);
+            if (processes.ids().equals(ids)) {
+                return true;
             }
+            wasCompared |= ids != null;
         }
-        return processes.lastRestart();
+        return !wasCompared && processes.lastRestart().isEmpty();
     }
 
     public void save(ControlStreams control, SiteName site, StreamId stream) throws QueryFault {
@@ -61,11 +66,6 @@ public record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, 
 
     private static String keyOf(StreamId stream) {
         return "losses." + stream.name();
-    }
-
-    /** Returns whether the leader has run since the comparison. One that has lost messages can take them from its followers. */
-    boolean covers(SiteName site, ReplicaProcesses processes) {
-        return compared.getOrDefault(site, Set.of()).contains(processes.leader());
     }
 
     public LossRecord withCompared(SiteName site, ReplicaProcesses processes) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring.sync;
 
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -15,7 +16,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** Finds the messages of a copy that no client could read in its origin, even if that had lost nothing. */
@@ -70,9 +71,9 @@ record ObsoleteMessages(
             obsolete.addAll(listChangedInOrigin(absent, lastShared.getAsLong()));
         }
         var leftovers = new SequenceSet.Builder();
-        history.listSubjects(copySite, copy.id(), absent.first(), absent.last(), (subject, sequence) -> {
-            if (obsolete.contains(subject)) {
-                leftovers.add(sequence);
+        history.listMessages(copySite, copy.id(), absent.first(), absent.last(), message -> {
+            if (obsolete.contains(message.subject())) {
+                leftovers.add(message.sequence());
             }
         });
         SequenceSet needed = absent.minus(leftovers.build()).minus(history.listFormerObjectNames(copySite, copy.id()));
@@ -86,10 +87,10 @@ record ObsoleteMessages(
     private Set<String> listChangedInOrigin(SequenceSet absent, long lastShared) throws QueryFault {
         Map<String, String> copied = history.listChunksByObject(copySite, copy.id());
         var descriptions = new HashMap<String, String>();
-        history.listSubjects(copySite, copy.id(), absent.first(), absent.last(), (subject, sequence) -> {
-            String chunks = copied.get(subject);
-            if (chunks != null && absent.contains(sequence)) {
-                descriptions.put(subject, chunks);
+        history.listMessages(copySite, copy.id(), absent.first(), absent.last(), message -> {
+            String chunks = copied.get(message.subject());
+            if (chunks != null && absent.contains(message.sequence())) {
+                descriptions.put(message.subject(), chunks);
             }
         });
         var changed = new HashSet<String>();
@@ -120,17 +121,17 @@ record ObsoleteMessages(
     private SequenceSet findDisplaced(SequenceSet absent, long limit, OptionalLong lastShared) throws QueryFault {
         var newest = new HashMap<String, Deque<Long>>();
         LongStream.Builder displaced = LongStream.builder();
-        ObjLongConsumer<String> store = (subject, sequence) -> {
-            Deque<Long> sequences = newest.computeIfAbsent(subject, key -> new ArrayDeque<>());
-            sequences.add(sequence);
+        Consumer<StoredMessage> store = message -> {
+            Deque<Long> sequences = newest.computeIfAbsent(message.subject(), key -> new ArrayDeque<>());
+            sequences.add(message.sequence());
             if (sequences.size() > limit) {
                 displaced.add(sequences.remove());
             }
         };
-        history.listSubjects(copySite, copy.id(), absent.first(), lastShared.orElse(Long.MAX_VALUE), store);
+        history.listMessages(copySite, copy.id(), absent.first(), lastShared.orElse(Long.MAX_VALUE), store);
         if (lastShared.isPresent()) {
             long fork = lastShared.getAsLong();
-            history.listSubjects(originSite, origin.id(), fork + 1, Long.MAX_VALUE, store);
+            history.listMessages(originSite, origin.id(), fork + 1, Long.MAX_VALUE, store);
             // The listing misses the values that clients overwrite meanwhile.
             for (var subject : newest.entrySet()) {
                 if (subject.getValue().stream().anyMatch(absent::contains)

@@ -1,5 +1,10 @@
 package io.stretchc.recovery.mirroring.sync;
 
+import io.stretchc.recovery.mirroring.state.Checkpoint;
+import java.util.stream.LongStream;
+import java.util.HashMap;
+import java.util.List;
+import java.time.Duration;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
@@ -20,9 +25,9 @@ import java.util.OptionalLong;
  * Tells the messages that a stream may have lost from those that it has removed, among those that only its copy in the other
  * site has. Both streams need a leader.
  *
- * <p>A running server reports what its store loses. It forgets that when it stops, and may not notice what was lost while it
- * was down. So an absent message counts as deleted only if the leader had it and has run ever since, or if a limit would have
- * removed it anyway. Replicas that agree prove nothing more: one may have been copied from the other.
+ * <p>A server reports what its store loses only while it leads. It forgets that when it stops, may not notice what was lost
+ * while it was down, and takes over the gaps of a leader when it catches up. So an absent message counts as deleted only if
+ * a witness has had it without interruption, or if a limit would have removed it anyway.
  */
 public record PossibleLosses(
         MirroredState state,
@@ -31,6 +36,11 @@ public record PossibleLosses(
         SiteName copySite,
         SiteStream copy,
         StreamHistory history) {
+    /** The time of a checkpoint is not that of the servers. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+    /** So many sequences are compared at a time, which bounds the memory. */
+    private static final long WINDOW = 100_000;
 
     static PossibleLosses of(StageContext mirrors, StageContext.Pair pair, StreamHistory history) {
         return new PossibleLosses(
@@ -89,9 +99,9 @@ public record PossibleLosses(
             return needed;
         }
         LossRecord record = readRecord();
-        SequenceSet unreported = needed.minus(original.lost());
+        SequenceSet unreported = needed.minus(original.lost().orElse(SequenceSet.EMPTY));
         SequenceSet unrecorded = unreported.minus(record.kept());
-        SequenceSet deleted = findProvenDeleted(unrecorded, record);
+        SequenceSet deleted = findWitnessed(unrecorded, original);
         SequenceSet possible = needed.minus(deleted);
         try {
             return possible.minus(limits.findSuperseded(unreported.minus(deleted), lastShared));
@@ -103,30 +113,90 @@ public record PossibleLosses(
         }
     }
 
-    /** Returns those of these messages that the leader had, and that no restart can have taken. */
-    private SequenceSet findProvenDeleted(SequenceSet absent, LossRecord record) throws QueryFault {
-        Optional<Instant> restart = findUncomparedRestart(record);
-        if (restart.isEmpty()) {
-            return absent;
+    /**
+     * Returns those of these messages whose removal has a witness. That is a leader whose report of losses was read, and
+     * that has led since they were compared or stored; or several replicas that agree, and have all run since then.
+     */
+    private SequenceSet findWitnessed(SequenceSet absent, StoredSequences original) throws QueryFault {
+        boolean hasReport = original.lost().isPresent();
+        if (LossRecord.isUnchanged(state, originSite, id(), history)) {
+            return hasReport || processes().ids().size() > 1 ? absent : SequenceSet.EMPTY;
         }
-        return history.findAfter(copySite, id(), restart.get())
-                .map(firstNewer -> absent.from(firstNewer.sequence()))
-                .orElse(SequenceSet.EMPTY);
+        Instant compared = findLastCheckpoint();
+        // A single replica has no election. If no restart explains its new process, it was moved at an unknown time.
+        Optional<Instant> leaderSince =
+                original.leaderSince().or(() -> processes().lastRestart().filter(compared::isBefore));
+        if (!hasReport || leaderSince.isEmpty()) {
+            return SequenceSet.EMPTY;
+        }
+        return leaderSince.get().isBefore(compared)
+                ? absent
+                : history.findAfter(copySite, id(), leaderSince.get())
+                        .map(firstNewer -> absent.from(firstNewer.sequence()))
+                        .orElse(SequenceSet.EMPTY);
     }
 
-    /** An origin that has lost its newest messages gives their sequences to others, which its mirror skips. */
+    /** Returns when a checkpoint last found the two streams equal, in either direction; the epoch if none has. */
+    private Instant findLastCheckpoint() throws QueryFault {
+        Instant last = Instant.EPOCH;
+        for (SiteName site : List.of(copySite, originSite)) {
+            last = history.findCheckpoint(site, id().account())
+                    .filter(checkpoint -> checkpoint.lastSequences().containsKey(id().name()))
+                    .map(Checkpoint::time)
+                    .filter(last::isBefore)
+                    .orElse(last);
+        }
+        return last;
+    }
+
+    /**
+     * An origin that has lost its newest messages gives their sequences to others, which its mirror skips. This takes few
+     * requests, and finds what is recorded or follows the last restart.
+     */
     public OptionalLong findReusedSequence() throws QueryFault {
         if (processes().lastRestart().isEmpty()) {
             return OptionalLong.empty();
         }
-        LossRecord record = readRecord();
-        if (record.reusedSequence() > 0 && differs(history.findNext(originSite, id(), record.reusedSequence()))) {
-            return OptionalLong.of(record.reusedSequence());
+        long recorded = readRecord().reusedSequence();
+        if (recorded > 0 && differs(history.findNext(originSite, id(), recorded))) {
+            return OptionalLong.of(recorded);
         }
-        Optional<Instant> restart = findUncomparedRestart(record);
+        Optional<Instant> restart = findUncomparedRestart();
         Optional<StoredMessage> first =
                 restart.isPresent() ? history.findAfter(originSite, id(), restart.get()) : Optional.empty();
         return differs(first) ? OptionalLong.of(first.orElseThrow().sequence()) : OptionalLong.empty();
+    }
+
+    /** No server tells of its earlier restarts, so this also compares all messages between the last checkpoint and the last one. */
+    OptionalLong searchForReusedSequence() throws QueryFault {
+        OptionalLong reused = findReusedSequence();
+        Optional<Instant> restart = reused.isPresent() ? Optional.empty() : findUncomparedRestart();
+        if (restart.isEmpty()) {
+            return reused;
+        }
+        Instant since = findLastCheckpoint().minus(CLOCK_TOLERANCE);
+        long end = history.findAfter(originSite, id(), restart.get())
+                .map(firstNewer -> firstNewer.sequence() - 1)
+                .orElse(origin.stored().lastSequence());
+        Optional<StoredMessage> next = history.findAfter(originSite, id(), since);
+        while (reused.isEmpty() && next.isPresent() && next.get().sequence() <= end) {
+            long last = Math.min(end, next.get().sequence() + WINDOW);
+            reused = findDifferent(next.get().sequence(), last);
+            next = history.findNext(originSite, id(), last + 1);
+        }
+        return reused;
+    }
+
+    private OptionalLong findDifferent(long first, long last) throws QueryFault {
+        var copied = new HashMap<Long, Instant>();
+        history.listMessages(copySite, id(), first, last, message -> copied.put(message.sequence(), message.time()));
+        LongStream.Builder different = LongStream.builder();
+        history.listMessages(originSite, id(), first, last, message -> {
+            if (!copied.getOrDefault(message.sequence(), message.time()).equals(message.time())) {
+                different.add(message.sequence());
+            }
+        });
+        return different.build().findFirst();
     }
 
     private boolean differs(Optional<StoredMessage> original) throws QueryFault {
@@ -137,10 +207,11 @@ public record PossibleLosses(
                         .isPresent();
     }
 
-    private Optional<Instant> findUncomparedRestart(LossRecord ofCopy) throws QueryFault {
-        return ofCopy.covers(originSite, processes())
+    private Optional<Instant> findUncomparedRestart() throws QueryFault {
+        Optional<Instant> restart = processes().lastRestart();
+        return restart.isEmpty() || LossRecord.isUnchanged(state, originSite, id(), history)
                 ? Optional.empty()
-                : LossRecord.findUncomparedRestart(state, originSite, id(), history);
+                : restart;
     }
 
     private ReplicaProcesses processes() {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring.simulate;
 
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
@@ -36,7 +37,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -74,6 +74,15 @@ public class ModelSites extends SimulatedSites {
 
     /** The messages of ORDERS that the servers of east report as lost. */
     public SequenceSet reportedLost = SequenceSet.EMPTY;
+
+    /** Whether a stream has so many gaps that its leader cannot be asked for that report. */
+    public boolean isLossReportTooLarge;
+
+    /** The processes with a replica in east, if a test names them. */
+    public Set<String> replicasOfEast = Set.of();
+
+    /** When the leaders were elected, if a test says so. */
+    public Optional<Instant> election = Optional.empty();
 
     /** The subjects of the messages for which a test names one. */
     private final Map<Instant, String> subjects = new TreeMap<>();
@@ -268,7 +277,7 @@ public class ModelSites extends SimulatedSites {
     @Override
     Map<StreamId, ReplicaProcesses> describeProcesses(SiteName site) {
         Optional<Instant> restart = Optional.ofNullable(restarts.get(site));
-        var processes = new ReplicaProcesses(Set.of("1 " + restart, "2 " + restart), "1 " + restart, restart);
+        var processes = new ReplicaProcesses(site.equals(EAST) && !replicasOfEast.isEmpty() ? replicasOfEast : Set.of("1 " + restart, "2 " + restart), restart);
         return Map.of(ORDERS, processes, FILES, processes);
     }
 
@@ -276,17 +285,17 @@ public class ModelSites extends SimulatedSites {
     public StoredSequences readSequences(SiteName site, StreamId id) {
         StoredSequences listed = super.readSequences(site, id);
         SequenceSet lost = site.equals(EAST) && id.equals(ORDERS) ? reportedLost : SequenceSet.EMPTY;
-        return new StoredSequences(listed.stored(), lost, listed.lastSequence(), listed.usage(), listed.time());
+        return new StoredSequences(listed.stored(), isLossReportTooLarge ? Optional.empty() : Optional.of(lost), election, listed.lastSequence(), listed.usage(), listed.time());
     }
 
     @Override
-    public void listSubjects(SiteName site, StreamId id, long first, long last, ObjLongConsumer<String> action) {
+    public void listMessages(SiteName site, StreamId id, long first, long last, Consumer<StoredMessage> action) {
         List<Long> sequences = List.copyOf(
                 get(site, id).messages.subMap(first, true, last, true).keySet());
         duringListing.accept(site);
         for (long sequence : sequences) {
             Optional.ofNullable(get(site, id).messages.get(sequence))
-                    .ifPresent(message -> action.accept(subjects.getOrDefault(message, ""), sequence));
+                    .ifPresent(message -> action.accept(new StoredMessage(sequence, subjects.getOrDefault(message, ""), message, null)));
         }
     }
 

@@ -7,6 +7,8 @@ import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Optional;
+import java.util.Set;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.diag.StretchcException;
@@ -155,6 +157,80 @@ class PossibleLossesTest {
     }
 
     @Test
+    void reuseOfSequencesIsFoundAfterASecondRestart() throws StretchcException {
+        mirrorFiveMessages();
+        sites.rollBack(EAST, ORDERS, 2);
+        sites.restart(EAST);
+        sites.publish(EAST, ORDERS, 4);
+        sites.restart(EAST);
+        sites.publish(EAST, ORDERS);
+        operator.saveCheckpoint();
+        sites.deleteMessages(EAST, 4);
+
+        assertIsKept();
+    }
+
+    @Test
+    void singleReplicaWhoseLossesAreUnknownProvesNoDeletion() throws StretchcException {
+        sites.replicasOfEast = Set.of("a");
+        sites.isLossReportTooLarge = true;
+        mirrorFiveMessages("max_msgs_per_subject: 4");
+        sites.deleteMessages(EAST, 1);
+        sites.get(EAST, ORDERS).messages.remove(3L);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 3L, 4L, 5L);
+        assertThat(operator.warnings).singleElement().asString().contains("last copy");
+    }
+
+    /** The replica that has restarted, left or been replaced may have led meanwhile, and passed its loss on. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a b restarted", "a b", "d e f"})
+    void leaderThatWasElectedAmongOtherReplicasProvesOnlyLaterDeletions(String replicas) throws StretchcException {
+        mirrorFiveMessagesOfThreeReplicas();
+        sites.replicasOfEast = Set.of(replicas.split(" "));
+        sites.get(EAST, ORDERS).messages.remove(3L);
+        sites.election = Optional.of(sites.now());
+        sites.publish(EAST, ORDERS, 2);
+        sites.letMirrorsCopy();
+        sites.deleteMessages(EAST, 6);
+
+        assertIsKept();
+        assertThat(sequencesIn(WEST)).doesNotContain(6L);
+    }
+
+    @Test
+    void singleReplicaThatHasMovedProvesNoDeletion() throws StretchcException {
+        sites.replicasOfEast = Set.of("a");
+        mirrorFiveMessages();
+        sites.replicasOfEast = Set.of("b");
+        sites.get(EAST, ORDERS).messages.remove(3L);
+
+        assertIsKept();
+    }
+
+    @Test
+    void deletionReachesTheMirrorIfEitherTheLeaderOrAllReplicasHaveStayed() throws StretchcException {
+        mirrorFiveMessagesOfThreeReplicas();
+        sites.replicasOfEast = Set.of("a", "b", "restarted");
+        sites.deleteMessages(EAST, 2);
+        operator.saveCheckpoint();
+        sites.election = Optional.of(sites.now());
+        sites.deleteMessages(EAST, 3);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(1L, 4L, 5L);
+    }
+
+    private void mirrorFiveMessagesOfThreeReplicas() throws StretchcException {
+        sites.replicasOfEast = Set.of("a", "b", "c");
+        sites.election = Optional.of(sites.now());
+        mirrorFiveMessages();
+    }
+
+    @Test
     void switchoverRepeatsNoLossOfTheParkedStream() throws StretchcException {
         mirrorFiveMessages();
         operator.changePrimary();
@@ -264,6 +340,8 @@ class PossibleLossesTest {
         };
 
         operator.settle();
+        sites.duringListing = site -> {};
+        operator.saveCheckpoint();
 
         assertThat(sequencesIn(EAST)).isEqualTo(sequencesIn(WEST)).doesNotContain(1L);
     }
