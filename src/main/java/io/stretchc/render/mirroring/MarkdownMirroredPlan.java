@@ -46,6 +46,7 @@ public final class MarkdownMirroredPlan {
                 .toList();
         text.append("\n## " + Markdown.escapeName(table.heading()) + "\n")
                 .append(Markdown.table(table.columns(), rows));
+        table.notes().forEach(note -> text.append("\n" + Markdown.escapeSentence(note) + "\n"));
     }
 
     private static void appendList(StringBuilder text, String heading, List<String> sentences) {

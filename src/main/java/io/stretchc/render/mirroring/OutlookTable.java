@@ -19,8 +19,11 @@ import java.util.stream.Stream;
  * The outlooks of one phase of a plan, in the words that all renderers share. Names are not escaped.
  *
  * @param rows one for each outlook, those with the most messages first
+ * @param notes sentences about all rows
  */
-record OutlookTable(String heading, List<String> columns, List<List<String>> rows) {
+record OutlookTable(String heading, List<String> columns, List<List<String>> rows, List<String> notes) {
+    private static final String DELETIONS_UNDONE =
+            "Messages, keys and objects that were deleted or purged since the last checkpoint can reappear.";
 
     /** Returns the tables that have rows, in the order of their phases. */
     static List<OutlookTable> allOf(MirroredPlan plan) {
@@ -42,7 +45,10 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
                 new OutlookTable(
                         "Data at risk",
                         List.of("Stream", "Kept", "At risk"),
-                        outlooks.map(OutlookTable::describeFailover).toList());
+                        outlooks.map(OutlookTable::describeFailover).toList(),
+                        plan.outlooks().stream().anyMatch(outlook -> outlook.outcome() == StreamOutlook.Outcome.CUT)
+                                ? List.of(DELETIONS_UNDONE)
+                                : List.of());
             case REJOIN -> ofRejoin(parkings.get(0), outlooks);
             case SWITCHOVER -> ofSwitchover(parkings.get(parkings.size() - 1).site(), outlooks);
         };
@@ -77,7 +83,8 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
                 "Rejoin of site " + parking.site(),
                 List.of("Stream", "Unmirrored messages", "Kept in", "Mirror"),
                 outlooks.map(outlook -> describeRejoin(outlook, parking.roles().epoch()))
-                        .toList());
+                        .toList(),
+                List.of());
     }
 
     private static List<String> describeRejoin(StreamOutlook outlook, long epoch) {
@@ -106,7 +113,8 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
                 "Switchover from site " + former,
                 List.of("Stream", "Effect"),
                 outlooks.map(outlook -> List.of(outlook.stream().path(), describeSwitchover(outlook, former)))
-                        .toList());
+                        .toList(),
+                List.of());
     }
 
     private static String describeSwitchover(StreamOutlook outlook, SiteName former) {

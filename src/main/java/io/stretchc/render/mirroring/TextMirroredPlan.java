@@ -89,6 +89,7 @@ public final class TextMirroredPlan {
                         table.addRow(row.stream().map(Messages::escapeControls).toArray(String[]::new)));
         text.add("\n" + Messages.escapeControls(outlooks.heading()) + "\n" + table.render(INDENT));
         addOmitted(outlooks.rows().size());
+        outlooks.notes().forEach(note -> text.add(screen.wrapParagraph(INDENT, INDENT, note)));
     }
 
     private void addList(String heading, List<String> sentences) {
