@@ -3,9 +3,11 @@ package io.stretchc.real;
 import static io.stretchc.real.MirroredPair.EAST;
 import static io.stretchc.real.MirroredPair.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Connection;
+import io.nats.client.PublishOptions;
 import io.nats.client.api.ObjectInfo;
 import io.nats.client.api.ObjectMeta;
 import io.nats.client.api.StreamState;
@@ -97,7 +99,8 @@ final class MirroredLossIT {
 
             assertThat(List.of(first.code(), second.code())).containsOnly(ExitCode.REFUSED.number());
             assertThat(first.out() + first.err()).contains("APP/LEDGER").doesNotContain("APP/INTACT");
-            assertThat(west.jetStreamManagement().getMessage("LEDGER", 40).getData()).hasSize(1000);
+            assertThat(west.jetStreamManagement().getMessage("LEDGER", 40).getData())
+                    .hasSize(1000);
         }
     }
 
@@ -106,6 +109,40 @@ final class MirroredLossIT {
             east.jetStream().publish("ledger", new byte[1000]);
         }
         awaitMirror(east, west, "LEDGER");
+    }
+
+    @Test
+    void haltedFormerOriginDoesNotKeepTheOtherStreamsFromRejoining() throws Exception {
+        try (var pair = new MirroredPair(home, VERSION, 3, FIRST_PORT, """
+                - { name: HALTED, account: APP, subjects: [halted], replicas: 3 }
+                - { name: LEDGER, account: APP, subjects: [ledger], replicas: 3 }
+                """)) {
+            pair.deploy();
+            Connection west = pair.connect(WEST);
+            Connection before = pair.connect(EAST);
+            publishToLedger(before, west, 1);
+            pair.kill(EAST);
+            pair.failOverFrom(EAST);
+            pair.setPrimary(WEST);
+            pair.boot(EAST);
+            Connection east = pair.connect(EAST);
+            await().ignoreExceptions()
+                    .until(() -> east.jetStream().publish("halted", new byte[1]).getSeqno() > 0);
+            PublishOptions wrongId =
+                    PublishOptions.builder().expectedLastMsgId("wrong").build();
+            assertThatThrownBy(() -> east.jetStream().publish("halted", new byte[1], wrongId))
+                    .hasMessageContaining("10070");
+            await().until(() -> pair.run("status", "--in-site", EAST).out().contains("Nats-Expected-Last-Msg-Id"));
+
+            pair.planAndApply();
+
+            publishToLedger(west, east, 1);
+            assertThat(stateOf(east, "LEDGER").getMsgCount()).isEqualTo(2);
+            assertThatThrownBy(() -> east.jetStream().publish("ledger", new byte[1]))
+                    .isInstanceOf(Exception.class);
+            assertThat(west.jetStream().publish("halted", new byte[1]).getSeqno())
+                    .isPositive();
+        }
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  */
 final class HaltedSiteStreams {
     private static final Set<Stage.Kind> NEED_LEADERS = EnumSet.of(
+            Stage.Kind.PARK,
             Stage.Kind.SAVE_UNMIRRORED,
             Stage.Kind.DEMOTE,
             Stage.Kind.CREATE_MIRRORS,
@@ -59,6 +60,10 @@ final class HaltedSiteStreams {
                 .forEach(stream -> streams.add(stream.id()));
     }
 
+    private boolean lacksLeader(SiteName site, StreamId id) {
+        return state.find(site, id).filter(stream -> !stream.hasLeader()).isPresent();
+    }
+
     List<StreamId> ids() {
         return List.copyOf(streams);
     }
@@ -76,7 +81,10 @@ final class HaltedSiteStreams {
         }
         List<String> omitted = Lists.concat(
                 stage.view().omittedStreams(),
-                streams.stream().map(StreamId::path).toList());
+                streams.stream()
+                        .filter(id -> stage.kind() != Stage.Kind.PARK || lacksLeader(stage.site(), id))
+                        .map(StreamId::path)
+                        .toList());
         return new Stage(
                 stage.id(),
                 stage.kind(),

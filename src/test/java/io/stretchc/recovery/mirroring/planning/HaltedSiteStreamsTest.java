@@ -59,6 +59,17 @@ final class HaltedSiteStreamsTest {
     }
 
     @Test
+    void aFormerOriginThatHasALeaderAgainIsParked() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        ModelOperator.Saved plan = operator.save(planWithHaltedOrders(operator, WEST));
+        operator.sites.leaderless.clear();
+
+        operator.apply(plan);
+
+        assertThat(operator.sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+    }
+
+    @Test
     void aSwitchoverIsRefused() throws StretchcException {
         assertThat(planWithHaltedOrders(Situation.SWITCHOVER.arrange(), EAST))
                 .isInstanceOfSatisfying(
