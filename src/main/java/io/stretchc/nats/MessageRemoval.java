@@ -75,8 +75,8 @@ public record MessageRemoval(JetStreamClient account, MessageReader reader) {
         var keptSubjects = new HashSet<String>();
         var rest = new SequenceSet.Builder();
         new SubjectListing(reader, account).forEach(1, unwanted.last(), message -> {
- String subject = message.subject();
- long sequence = message.sequence();
+            String subject = message.subject();
+            long sequence = message.sequence();
             if (!unwanted.contains(sequence)) {
                 keptSubjects.add(subject);
             } else if (keptSubjects.contains(subject) || Subjects.hasWildcard(subject)) {

@@ -1,6 +1,5 @@
 package io.stretchc.nats;
 
-import java.time.Instant;
 import io.nats.client.ConsumerContext;
 import io.nats.client.FetchConsumeOptions;
 import io.nats.client.FetchConsumer;
@@ -20,6 +19,7 @@ import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -141,7 +141,11 @@ final class MessageScan implements AutoCloseable {
             }
             position = message.metaData().streamSequence();
             pending = message.metaData().pendingCount();
-            return Optional.of(new Entry(position, message.getSubject(), message.metaData().timestamp().toInstant(), RawHeaders.parse(message.getData())));
+            return Optional.of(new Entry(
+                    position,
+                    message.getSubject(),
+                    message.metaData().timestamp().toInstant(),
+                    RawHeaders.parse(message.getData())));
         } catch (JetStreamStatusCheckedException | JetStreamApiException e) {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {

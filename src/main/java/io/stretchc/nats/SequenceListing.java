@@ -1,6 +1,5 @@
 package io.stretchc.nats;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.MessageReader;
@@ -9,6 +8,7 @@ import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.platform.text.Messages;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +83,7 @@ public record SequenceListing(
         return new StoredSequences(
                 stored,
                 lost,
- ApiValues.parseTime(info.at("/cluster/leader_since").asText()),
+                ApiValues.parseTime(info.at("/cluster/leader_since").asText()),
                 last,
                 new StoredSequences.Usage(
                         start, messages, info.at("/state/bytes").asLong()),

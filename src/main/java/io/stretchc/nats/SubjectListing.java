@@ -40,7 +40,8 @@ public record SubjectListing(MessageReader reader, @Nullable JetStreamClient acc
             for (Optional<MessageScan.Entry> message = scan.next(); message.isPresent(); message = scan.next()) {
                 long sequence = message.get().sequence();
                 if (sequence <= last) {
-                    action.accept(new StoredMessage(sequence, message.get().subject(), message.get().time(), /* provenance= */ null));
+                    action.accept(new StoredMessage(
+                            sequence, message.get().subject(), message.get().time(), /* provenance= */ null));
                 }
                 next = sequence + 1;
             }

@@ -153,7 +153,7 @@ final class ExactCopyIT {
 
         private void replay() throws IOException {
             applications.beginReplay();
-            succeed(List.of("replay", topology(), "--yes"));
+            succeed(List.of("replay", topology(), "--yes", "--allow-duplicates"));
             applications.endReplay();
             check("the replay");
         }

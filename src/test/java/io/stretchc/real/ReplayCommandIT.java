@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.Options;
+import io.nats.client.PublishOptions;
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.observe.QueryFault;
@@ -130,6 +131,47 @@ final class ReplayCommandIT {
                         .endsWith(" ORDERS_TAIL_1");
             }
         }
+    }
+
+    /** The failover and the switchover both leave gaps for the IDs that they register. */
+    @Test
+    void replayIsRefusedOnceThePrimaryHasRemovedAPossibleCopy() throws Exception {
+        try (TestClient east = connect("east");
+                TestClient west = connect("west")) {
+            publishWithId(east, "registered");
+            await().until(() -> orders(west).size() == 2);
+            stop("west");
+            publishWithId(east, "unmirrored");
+        }
+        stop("east");
+        start("west");
+        succeed("plan", path("shop.yaml"), "--lost", "east", "-o", path("plan.yaml"));
+        succeed(apply("--attest-lost", "east", "--reason", "stopped"));
+        try (TestClient west = connect("west")) {
+            publishWithId(west, "newer");
+        }
+        start("east");
+        planAndApply();
+        try (TestClient east = connect("east")) {
+            succeed("replay", path("shop.yaml"), "--dry-run");
+            east.connection().jetStreamManagement().deleteMessage("ORDERS", publishWithId(east, "unmirrored"));
+
+            CommandRun refused = run("replay", path("shop.yaml"), "--yes");
+
+            assertThat(refused.code()).as("%s", refused).isEqualTo(ExitCode.REFUSED.number());
+            assertThat(refused.err()).contains("--allow-duplicates");
+            assertThat(orders(east)).containsExactly("mirrored", "registered", "newer");
+            succeed("replay", path("shop.yaml"), "--yes", "--allow-duplicates");
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private static long publishWithId(TestClient site, String text) throws Exception {
+        PublishOptions options = PublishOptions.builder().messageId(text).build();
+        return site.connection()
+                .jetStream()
+                .publish("orders.new", text.getBytes(UTF_8), options)
+                .getSeqno();
     }
 
     /** Gives a tail the form that earlier versions have saved. */

@@ -32,6 +32,7 @@ import io.stretchc.cluster.observe.messages.RawHeaders;
 import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.JnatsRawStream;
 import io.stretchc.nats.StreamComparer;
@@ -152,6 +153,23 @@ final class ReplayIT {
 
         assertThat(report.count(PRESENT)).isEqualTo(1);
         assertThat(payloads()).containsExactly("repeated", "other", "other", "same ID, other message", "lost", "lost");
+    }
+
+    @Test
+    void aRemovedMessageMayHaveBeenTheCopyOfASavedOne() throws Exception {
+        createInBoth(LOG);
+        publish(former(), "s.a", "possibly mirrored");
+        publish(former(), "s.a", "possibly repeated", "Nats-Msg-Id: 1");
+        publish(former(), "s.a", "neither");
+        publish(primary(), "s.removed", "unknown");
+        save(1);
+        assertThat(prepare(DEFAULTS).countPossiblyRemoved(SequenceSet.EMPTY)).isZero();
+
+        raw(primary(), stream).purge("s.removed", 1);
+
+        assertThat(prepare(DEFAULTS).countPossiblyRemoved(SequenceSet.EMPTY)).isEqualTo(2);
+        assertThat(prepare(DEFAULTS).countPossiblyRemoved(SequenceSet.between(1, 1)))
+                .isZero();
     }
 
     private void publishWhenIdIsForgotten(Connection site, String payload, String id) {

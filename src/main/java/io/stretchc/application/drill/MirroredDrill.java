@@ -76,7 +76,8 @@ final class MirroredDrill {
     private void replay() throws DrillException {
         session.progress().begin(DrillPhase.REPLAY);
         contents.ifPresent(checked -> checked.applications().beginReplay());
-        session.shell().runOrFail("replay", session.commandLine(List.of("replay"), "--yes"));
+        // Its applications remove messages, so only their ledger tells that the primary had no copy of a saved one.
+        session.shell().runOrFail("replay", session.commandLine(List.of("replay"), "--yes", "--allow-duplicates"));
         contents.ifPresent(checked -> checked.applications().endReplay());
         checkContents("the replay");
     }

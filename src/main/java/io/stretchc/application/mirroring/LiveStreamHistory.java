@@ -127,7 +127,9 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
         long end = Math.min(
                 last, findLast(site, stream).map(StoredMessage::sequence).orElse(0L));
         JetStreamClient client = connections.findClient(site, stream.account());
-        if (client == null && end - first > MAX_SINGLE_READS && reader(site, stream).readInfo().at("/state/messages").asLong() > MAX_SINGLE_READS) {
+        if (client == null
+                && end - first > MAX_SINGLE_READS
+                && reader(site, stream).readInfo().at("/state/messages").asLong() > MAX_SINGLE_READS) {
             throw QueryFault.lost(Messages.format(
                     "stream `%s` has too many messages to tell deleted from lost ones. Run `checkpoint`, which does that",
                     stream));

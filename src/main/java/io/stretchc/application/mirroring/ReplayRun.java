@@ -8,6 +8,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.RawStream;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.compiler.mirroring.SiteRoles;
@@ -15,6 +16,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.JnatsRawStream;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.Promotions;
 import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.mirroring.state.SiteState;
 import io.stretchc.recovery.mirroring.tail.ReplayOutcome;
@@ -108,8 +110,12 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
             } else {
                 Replay replay = prepare(connections, advice.primary(), tail);
                 ReplayReport preview = replay.preview();
-                Optional<String> risk =
-                        findRiskOfDuplicates(replay, preview, republishing.findUnfinishedSender(tail, unselected));
+                SequenceSet placeholders = new Promotions(advice.state(), advice.primary(), connections.history())
+                        .findPlaceholders(advice.state()
+                                .find(advice.primary(), tail.stream())
+                                .orElseThrow());
+                Optional<String> risk = findRiskOfDuplicates(
+                        replay, preview, placeholders, republishing.findUnfinishedSender(tail, unselected));
                 if (risk.isPresent()) {
                     console.printError(Messages.format(
                             "cannot replay `%s`: messages could arrive twice\n\n%s To accept duplicates, add `--allow-duplicates`.",
@@ -135,7 +141,9 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
     }
 
     /** Returns the cause, as sentences. */
-    private Optional<String> findRiskOfDuplicates(Replay replay, ReplayReport preview, Optional<SavedTail> sender) {
+    private Optional<String> findRiskOfDuplicates(
+            Replay replay, ReplayReport preview, SequenceSet placeholders, Optional<SavedTail> sender)
+            throws QueryFault {
         long toPublish = preview.count(ReplayOutcome.REPLAYED);
         if (request.allowsDuplicates() || toPublish == 0) {
             return Optional.empty();
@@ -145,6 +153,12 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
             return Optional.of(Messages.format("""
                     An interrupted replay may have published the next %s [message|messages], and the primary has removed \
                     messages since.""", untraceable));
+        }
+        long possiblyRemoved = replay.countPossiblyRemoved(placeholders);
+        if (possiblyRemoved > 0) {
+            return Optional.of(Messages.format("""
+                    The primary has removed messages, and nothing shows which. They may include copies of %s saved \
+                    [message|messages], from publishers that sent them again or from the mirror.""", possiblyRemoved));
         }
         return sender.map(other -> Messages.format(
                 "Stream `%s` republishes its own saved messages to this stream. Replay both: add `--stream %s`.",

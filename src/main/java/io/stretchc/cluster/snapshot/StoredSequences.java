@@ -1,7 +1,7 @@
 package io.stretchc.cluster.snapshot;
 
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The sequences under which a stream has messages.
@@ -11,7 +11,13 @@ import java.time.Instant;
  * @param lastSequence up to this, every sequence that is not in {@code stored} has been removed
  * @param time when the stream was read, by the clock of its leader
  */
-public record StoredSequences(SequenceSet stored, Optional<SequenceSet> lost, Optional<Instant> leaderSince, long lastSequence, Usage usage, Instant time) {
+public record StoredSequences(
+        SequenceSet stored,
+        Optional<SequenceSet> lost,
+        Optional<Instant> leaderSince,
+        long lastSequence,
+        Usage usage,
+        Instant time) {
     /**
      * What counted towards the limits of the stream when it had that last sequence.
      *

@@ -3,6 +3,7 @@ package io.stretchc.recovery.replay;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.cluster.observe.messages.RawStream;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.recovery.mirroring.state.ReplayProgress;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,9 @@ final class Arrivals {
 
     private long storedAfterTrace;
 
+    /** The sequences of the primary that may have had a copy of a saved message, and have no message now. */
+    private SequenceSet removed = SequenceSet.EMPTY;
+
     Arrivals(
             Destination destination,
             String savedStream,
@@ -63,14 +67,32 @@ final class Arrivals {
         }
     }
 
-    /** Reads everything that the primary has stored since the time of the first saved message. */
-    void readSince(MessageOutline first) throws QueryFault {
+    /**
+     * Reads everything that the primary has stored since the time of the first saved message.
+     *
+     * @param openedAfter the last sequence of the primary when it took over, if that is known
+     */
+    void readSince(MessageOutline first, Optional<Long> openedAfter) throws QueryFault {
         long byTime = destination.stream()
                 .findSince(first.originalTime().minus(duplicateWindow()))
                 .map(RawMessage::sequence)
                 .orElse(Long.MAX_VALUE);
         // The sequence covers a primary whose clock is behind.
-        read(RawStream.ALL_SUBJECTS, Math.min(byTime, first.sequence()));
+        long start = Math.min(byTime, first.sequence());
+        long firstCopy = openedAfter.map(last -> last + 1).orElse(start);
+        var stored = new SequenceSet.Builder();
+        destination.stream()
+                .read(RawStream.ALL_SUBJECTS, Math.min(start, firstCopy), destination.lastSequence())
+                .forEachRemaining(message -> {
+                    stored.add(message.sequence());
+                    note(MessageOutline.of(message));
+                });
+        removed = SequenceSet.between(Math.max(firstCopy, mirroredThrough + 1), destination.lastSequence())
+                .minus(stored.build());
+    }
+
+    SequenceSet removed() {
+        return removed;
     }
 
     void read(String filter, long firstSequence) throws QueryFault {

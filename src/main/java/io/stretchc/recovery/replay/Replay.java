@@ -5,8 +5,10 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.state.ReplayProgress;
+import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.mirroring.tail.ReplayOutcome;
 import io.stretchc.recovery.mirroring.tail.ReplayReport;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -40,6 +42,7 @@ public final class Replay {
     private final RawStream saved;
     private final Clock clock;
     private final long lastSavedSequence;
+    private final boolean mayHaveMirroredMessages;
     private final List<MessageOutline> messages = new ArrayList<>();
     private final Destination destination;
     private final Arrivals arrivals;
@@ -67,8 +70,11 @@ public final class Replay {
         this.clock = clock;
         JsonNode info = saved.readInfo();
         lastSavedSequence = Destination.lastSequenceIn(info);
-        Optional<ReplayProgress> earlierRun = ReplayProgress.fromMetadata(
-                ParsedStreamConfig.from(info.path("config")).metadata());
+        Map<String, String> metadata =
+                ParsedStreamConfig.from(info.path("config")).metadata();
+        Optional<ReplayProgress> earlierRun = ReplayProgress.fromMetadata(metadata);
+        Optional<Long> openedAfter = SavedTail.findOpening(metadata);
+        mayHaveMirroredMessages = openedAfter.isEmpty();
         through = earlierRun.map(ReplayProgress::through).orElse(0L);
         var described = new ArrayList<ObjectMetadata>();
         saved.read(RawStream.ALL_SUBJECTS, 1, lastSavedSequence).forEachRemaining(message -> {
@@ -88,7 +94,7 @@ public final class Replay {
         if (destination.isObjectStore()) {
             objects.findArrivals(messages.stream().filter(this::isPending).toList());
         } else if (!pending.isEmpty()) {
-            arrivals.readSince(messages.get(0));
+            arrivals.readSince(messages.get(0), openedAfter);
         }
     }
 
@@ -104,6 +110,25 @@ public final class Replay {
         return pending.isEmpty() || destination.isObjectStore() || destination.isKeyValueBucket()
                 ? 0
                 : arrivals.countRemovedSinceInterruption();
+    }
+
+    /**
+     * Returns how many of the messages to publish the primary may have had and removed: because their publishers sent them
+     * again with their ID, or because they were mirrored. A repeated value changes nothing that readers get.
+     *
+     * @param placeholders sequences of the primary that never had a message of a client
+     */
+    public long countPossiblyRemoved(SequenceSet placeholders) throws QueryFault {
+        SequenceSet removed = arrivals.removed().minus(placeholders);
+        long count = 0;
+        for (MessageOutline message : removed.isEmpty() ? List.<MessageOutline>of() : messages) {
+            boolean mayHaveHadCopy =
+                    message.id().isPresent() || (mayHaveMirroredMessages && removed.contains(message.sequence()));
+            if (mayHaveHadCopy && !destination.isValue(message) && decide(message) instanceof ReplayDecision.Publish) {
+                count++;
+            }
+        }
+        return count;
     }
 
     /** Returns what {@link #run} would do now. */

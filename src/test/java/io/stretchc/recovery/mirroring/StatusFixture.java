@@ -316,7 +316,9 @@ public final class StatusFixture implements StreamHistory {
         long last = readLastSequence(site, stream);
         return new StoredSequences(
                 stored,
-Optional.of(SequenceSet.EMPTY), Optional.empty(), last,
+                Optional.of(SequenceSet.EMPTY),
+                Optional.empty(),
+                last,
                 new StoredSequences.Usage(stored.isEmpty() ? last + 1 : stored.first(), stored.size(), stored.size()),
                 NOW);
     }

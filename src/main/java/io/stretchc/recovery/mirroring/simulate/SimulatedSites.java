@@ -250,7 +250,8 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
         get(site, id)
                 .messages
                 .subMap(first, true, last, true)
-.forEach((sequence, time) -> action.accept(new StoredMessage(sequence, "", time, /* provenance= */ null)));
+                .forEach((sequence, time) ->
+                        action.accept(new StoredMessage(sequence, "", time, /* provenance= */ null)));
     }
 
     @Override
@@ -338,8 +339,9 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
         SiteStream.Contents contents = stream.describe().stored();
         return new StoredSequences(
                 SequenceSet.of(stream.messages.keySet().stream().mapToLong(Long::longValue)),
-Optional.of(SequenceSet.EMPTY), Optional.empty(),
- stream.lastSequence,
+                Optional.of(SequenceSet.EMPTY),
+                Optional.empty(),
+                stream.lastSequence,
                 new StoredSequences.Usage(contents.startSequence(), contents.messages(), contents.bytes()),
                 now);
     }

@@ -49,7 +49,9 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
     private boolean replacesProcesses() {
         Plan plan = stage.plan();
         return plan != null
-                && plan.steps().stream().anyMatch(step -> step.action().is(Trait.RESTARTS_SERVER) || step.action().is(Trait.CHANGES_REPLICAS));
+                && plan.steps().stream()
+                        .anyMatch(step -> step.action().is(Trait.RESTARTS_SERVER)
+                                || step.action().is(Trait.CHANGES_REPLICAS));
     }
 
     /** This is the work of the checkpoints that give way to the run. The next one reports any obstacle that is left. */

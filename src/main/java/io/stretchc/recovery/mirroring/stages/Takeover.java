@@ -140,7 +140,12 @@ final class Takeover {
                 .flatMap(site -> site.identityOf(stream))
                 .orElseThrow(() ->
                         QueryFault.lost(Messages.format("no server reports when stream `%s` was created", stream)));
-        var promotion = new Promotion(context.roles().epoch(), identity, fork);
+        long originEnd = context.state()
+                .find(context.otherSite(), stream)
+                .filter(origin -> origin.hasLeader() && origin.isParked())
+                .map(origin -> origin.stored().lastSequence())
+                .orElse(fork.openedAfter());
+        var promotion = new Promotion(context.roles().epoch(), identity, fork, originEnd);
         sites.control()
                 .saveRecord(context.site(), stream.account(), Promotion.keyOf(stream.name()), promotion.toJson());
     }

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring.state;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Optional;
@@ -24,6 +25,14 @@ public record Promotions(MirroredState state, SiteName site, StreamHistory histo
         return recorded.isPresent()
                 ? recorded.filter(record -> isOf(stream, record)).map(Promotion::fork)
                 : Fork.fromMetadata(stream.metadata()).filter(fork -> stream.wasPromotedIn(epoch));
+    }
+
+    /** Returns the sequences that the last promotion of a stream is known to have left without a message. */
+    public SequenceSet findPlaceholders(SiteStream stream) throws QueryFault {
+        return read(stream)
+                .filter(record -> isOf(stream, record))
+                .map(Promotion::placeholders)
+                .orElse(SequenceSet.EMPTY);
     }
 
     private Optional<Promotion> read(SiteStream stream) throws QueryFault {

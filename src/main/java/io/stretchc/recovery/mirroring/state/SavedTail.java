@@ -10,6 +10,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
 public record SavedTail(SiteName site, StreamId stream, StreamId tail, long messages, ReplayState state, long leftOut) {
     /** The metadata key with the name of the stream that the messages come from. */
     private static final String ORIGIN_KEY = "stretchc.tail_of";
+
+    /** The metadata key with the {@link Fork#openedAfter()} of the primary. A tail without it may have mirrored messages. */
+    private static final String OPENED_KEY = "stretchc.primary_opened_after";
 
     private static final Pattern NAME_WITHOUT_METADATA = Pattern.compile("(.+)_TAIL_[0-9]+");
     private static final int MAX_NAME_BYTES = 255;
@@ -70,6 +74,22 @@ public record SavedTail(SiteName site, StreamId stream, StreamId tail, long mess
         ObjectNode settings = JsonNodeFactory.instance.objectNode().put("description", describe(stream.name()));
         settings.putObject("metadata").put(ORIGIN_KEY, stream.name());
         return settings;
+    }
+
+    /** Returns the settings for the messages of a stream that follow a fork. */
+    public static ObjectNode settingsFor(StreamId stream, Fork fork) {
+        ObjectNode settings = settingsFor(stream);
+        if (!fork.equals(Fork.UNKNOWN)) {
+            settings.withObjectProperty("metadata").put(OPENED_KEY, Long.toString(fork.openedAfter()));
+        }
+        return settings;
+    }
+
+    /** Returns the last sequence of the primary when it took over, from the metadata of a tail; empty if it is unknown. */
+    public static Optional<Long> findOpening(Map<String, String> metadata) {
+        return Optional.ofNullable(metadata.get(OPENED_KEY))
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::valueOf);
     }
 
     private static String describe(String stream) {

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.mirroring.sync;
 
-import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;

@@ -1,10 +1,5 @@
 package io.stretchc.recovery.mirroring.sync;
 
-import io.stretchc.recovery.mirroring.state.Checkpoint;
-import java.util.stream.LongStream;
-import java.util.HashMap;
-import java.util.List;
-import java.time.Duration;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
@@ -12,14 +7,19 @@ import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.StageContext;
+import io.stretchc.recovery.mirroring.state.Checkpoint;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.ReplicaProcesses;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /**
  * Tells the messages that a stream may have lost from those that it has removed, among those that only its copy in the other

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param isPrefix whether a mirror can continue from its end. Restoring any other stream as a mirror would keep wrong
  *     messages, or skip some, without an error
  */
-public record FormerOrigin(SiteStream stream, OptionalLong firstUnmirrored, boolean isPrefix) {
+public record FormerOrigin(SiteStream stream, Fork fork, OptionalLong firstUnmirrored, boolean isPrefix) {
 
     /** Compares a stream that has a leader with the one in the primary site, which needs a leader too if it exists. */
     public static FormerOrigin compare(
@@ -41,7 +41,7 @@ public record FormerOrigin(SiteStream stream, OptionalLong firstUnmirrored, bool
                 && new MissingMessages(roles.primary(), successor, site, stream, history)
                         .findFirst()
                         .isEmpty();
-        return new FormerOrigin(stream, firstUnmirrored, isPrefix);
+        return new FormerOrigin(stream, fork, firstUnmirrored, isPrefix);
     }
 
     /** Returns whether its messages become those of the mirror. nats-server takes no snapshot of a stream in memory. */

@@ -125,7 +125,7 @@ public final class TailSaving {
 
     /** The tail has no limits, except for a size that an account may require. Nothing in it expires. */
     private static StreamSpec declareTail(StreamSpec declared, FormerOrigin former, StreamId tail) {
-        ObjectNode settings = SavedTail.settingsFor(former.stream().id());
+        ObjectNode settings = SavedTail.settingsFor(former.stream().id(), former.fork());
         if (former.stream().parsedConfig().maxBytes() > 0) {
             // A message takes more bytes in a file than in memory.
             settings.put(

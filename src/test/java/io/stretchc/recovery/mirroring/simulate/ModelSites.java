@@ -1,8 +1,8 @@
 package io.stretchc.recovery.mirroring.simulate;
 
-import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -277,7 +277,11 @@ public class ModelSites extends SimulatedSites {
     @Override
     Map<StreamId, ReplicaProcesses> describeProcesses(SiteName site) {
         Optional<Instant> restart = Optional.ofNullable(restarts.get(site));
-        var processes = new ReplicaProcesses(site.equals(EAST) && !replicasOfEast.isEmpty() ? replicasOfEast : Set.of("1 " + restart, "2 " + restart), restart);
+        var processes = new ReplicaProcesses(
+                site.equals(EAST) && !replicasOfEast.isEmpty()
+                        ? replicasOfEast
+                        : Set.of("1 " + restart, "2 " + restart),
+                restart);
         return Map.of(ORDERS, processes, FILES, processes);
     }
 
@@ -285,7 +289,13 @@ public class ModelSites extends SimulatedSites {
     public StoredSequences readSequences(SiteName site, StreamId id) {
         StoredSequences listed = super.readSequences(site, id);
         SequenceSet lost = site.equals(EAST) && id.equals(ORDERS) ? reportedLost : SequenceSet.EMPTY;
-        return new StoredSequences(listed.stored(), isLossReportTooLarge ? Optional.empty() : Optional.of(lost), election, listed.lastSequence(), listed.usage(), listed.time());
+        return new StoredSequences(
+                listed.stored(),
+                isLossReportTooLarge ? Optional.empty() : Optional.of(lost),
+                election,
+                listed.lastSequence(),
+                listed.usage(),
+                listed.time());
     }
 
     @Override
@@ -295,7 +305,8 @@ public class ModelSites extends SimulatedSites {
         duringListing.accept(site);
         for (long sequence : sequences) {
             Optional.ofNullable(get(site, id).messages.get(sequence))
-                    .ifPresent(message -> action.accept(new StoredMessage(sequence, subjects.getOrDefault(message, ""), message, null)));
+                    .ifPresent(message -> action.accept(
+                            new StoredMessage(sequence, subjects.getOrDefault(message, ""), message, null)));
         }
     }
 

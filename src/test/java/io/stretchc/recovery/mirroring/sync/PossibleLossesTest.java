@@ -7,8 +7,6 @@ import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Optional;
-import java.util.Set;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.diag.StretchcException;
@@ -30,6 +28,8 @@ import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
