@@ -115,8 +115,17 @@ public final class ClusterSteps {
     public void addAbsenceChecks() {
         SiteName site = context.failureScope();
         addCensus(new PreflightCheck(List.of(site)), List.of(), context.allNamesInSite(), "no absent server is listed");
-        sequence.draft("attest-" + site, new AttestLost(site))
-                .requires(new Unreachable(context.allNamesInSite()))
+        StepDraft attestation = sequence.draft("attest-" + site, new AttestLost(site))
+                .requires(new Unreachable(context.allNamesInSite()));
+        if (context.cluster().isMirroredSite()) {
+            attestation
+                    .manually(
+                            "fence the hosts of these servers, so that they cannot boot until both sites have their roles")
+                    .addWithReason(
+                            "They cannot get the configuration that denies writes. If one booted, both sites could accept writes.");
+            return;
+        }
+        attestation
                 .manually("check directly that the servers are down, and that the cluster has not failed over to them")
                 .addWithReason("If the cluster has failed over to the absent servers, only their site has the record"
                         + " of it. Starting the others would then cause split-brain.");

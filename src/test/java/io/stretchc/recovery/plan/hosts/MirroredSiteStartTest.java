@@ -128,6 +128,8 @@ class MirroredSiteStartTest {
                 .plan();
 
         assertThat(start.deniesWrites()).isTrue();
+        assertThat(plan.sitesToAttest()).containsExactly(absent);
+        assertThat(plan.steps()).anyMatch(step -> step.byHand().toString().contains("cannot boot"));
         assertThat(plan.needsRunningCluster()).isFalse();
         assertThat(plan.steps())
                 .flatMap(step -> step.action().preparedServers())
