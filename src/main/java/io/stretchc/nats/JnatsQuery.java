@@ -14,6 +14,7 @@ import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.deletions.ConsumerDeletions;
+import io.stretchc.cluster.observe.deletions.RequestedConsumerDeletions;
 import io.stretchc.platform.system.Threads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -270,18 +271,35 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
 
     /** Follows the deletions of consumers in this connection's account, until the connection is closed. */
     public void watch(ConsumerDeletions deletions) throws QueryFault {
+        watch(
+                ConsumerDeletions.SUBJECTS,
+                message -> deletions.accept(message.getSubject(), payloadOf(message)),
+                deletions::recordInterruption);
+    }
+
+    /** The same for other accounts, on a connection to the system account. */
+    public void watch(RequestedConsumerDeletions deletions) throws QueryFault {
+        watch(
+                ConsumerDeletions.REQUEST_SUBJECTS,
+                message -> deletions.accept(message.getSubject(), RemovalWatch.clientOf(message), payloadOf(message)),
+                deletions::recordInterruption);
+    }
+
+    private void watch(List<String> subjects, MessageHandler handler, Runnable onInterruption) throws QueryFault {
         connection.addConnectionListener((source, event) -> {
             if (event == ConnectionListener.Events.DISCONNECTED || event == ConnectionListener.Events.CLOSED) {
-                deletions.recordInterruption();
+                onInterruption.run();
             }
         });
         translateFailures(() -> {
-            Dispatcher dispatcher = connection.createDispatcher(message -> deletions.accept(
-                    message.getSubject(),
-                    message.getData() == null ? "" : new String(message.getData(), StandardCharsets.UTF_8)));
-            ConsumerDeletions.SUBJECTS.forEach(dispatcher::subscribe);
+            Dispatcher dispatcher = connection.createDispatcher(handler);
+            subjects.forEach(dispatcher::subscribe);
             return dispatcher;
         });
+    }
+
+    private static String payloadOf(Message message) {
+        return message.getData() == null ? "" : new String(message.getData(), StandardCharsets.UTF_8);
     }
 
     private Ongoing subscribe(String subject, MessageHandler handler) throws QueryFault {

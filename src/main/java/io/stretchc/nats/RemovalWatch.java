@@ -80,7 +80,7 @@ public final class RemovalWatch implements AutoCloseable {
         }
     }
 
-    private static String clientOf(Message message) {
+    static String clientOf(Message message) {
         return message.hasHeaders()
                 ? Objects.toString(message.getHeaders().getFirst(RemovalRequests.CLIENT_HEADER), "")
                 : "";

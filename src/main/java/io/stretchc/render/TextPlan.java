@@ -137,6 +137,7 @@ public record TextPlan(Screen screen, TextLines text) {
         }
         Optional<String> repairs = detail == StepDetail.FULL ? Defects.announce(plan) : Defects.announceBriefly(plan);
         repairs.ifPresent(this::addParagraph);
+        Defects.describeUnchecked(plan).forEach(this::addParagraph);
         switch (detail) {
             case COUNT -> addDetailsCommand(view);
             case GROUPS -> addTitles(StepGroup.groupAll(plan), view);

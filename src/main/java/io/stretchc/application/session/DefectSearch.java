@@ -8,11 +8,9 @@ import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.status.checks.KnownDefect;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.manual.CliCommands;
-import io.stretchc.recovery.repair.Examination;
 import io.stretchc.recovery.repair.Symptom;
-import io.stretchc.recovery.repair.defects.Defects;
+import io.stretchc.recovery.repair.defects.LastingSymptoms;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Examines a live cluster for the defects that have a repair. A symptom counts only if further observations show it too. */
@@ -21,10 +19,12 @@ record DefectSearch(LiveCluster cluster, ResolvedTopology topology) {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     List<KnownDefect> find(ClusterSnapshot first) throws QueryFault {
-        var symptoms = new ArrayList<>(examine(first, first));
+        var lasting = new LastingSymptoms();
+        List<Symptom> symptoms = lasting.update(first, findUndercounted(first));
         for (int round = 0; round < CONFIRMATIONS && !symptoms.isEmpty(); round++) {
             cluster.system().pause(INTERVAL);
-            symptoms.retainAll(examine(cluster.observe(LiveCluster.expected(topology)), first));
+            ClusterSnapshot next = cluster.observe(LiveCluster.expected(topology));
+            symptoms = lasting.update(next, findUndercounted(next));
         }
         var cli = new CliCommands(topology.backbone());
         return symptoms.stream()
@@ -32,9 +32,8 @@ record DefectSearch(LiveCluster cluster, ResolvedTopology topology) {
                 .toList();
     }
 
-    private List<Symptom> examine(ClusterSnapshot snapshot, ClusterSnapshot first) throws QueryFault {
-        List<ReplicaGroup> undercounted = new RaftGroupProbe(cluster.system(), Timeouts.DEFAULT)
+    private List<ReplicaGroup> findUndercounted(ClusterSnapshot snapshot) throws QueryFault {
+        return new RaftGroupProbe(cluster.system(), Timeouts.DEFAULT)
                 .findUndercounted(ReplicaGroup.findGrown(snapshot), snapshot);
-        return Defects.examine(new Examination(snapshot, first, undercounted));
     }
 }

@@ -5,6 +5,7 @@ import io.stretchc.backups.store.Transfer;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.deletions.ConsumerDeletions;
+import io.stretchc.cluster.observe.deletions.RequestedConsumerDeletions;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -27,6 +28,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The connections to the accounts of a cluster. They are opened on first use or in advance, and kept until closed. */
 public final class LiveAccounts implements Accounts, AutoCloseable {
@@ -39,6 +42,11 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
 
     private final Map<String, ConsumerDeletions> deletions = new TreeMap<>();
     private final Set<String> watchedAccounts = new HashSet<>();
+    private final RequestedConsumerDeletions otherDeletions =
+            new RequestedConsumerDeletions(account -> !hasCredentials(account));
+
+    /** The connection to the system account that hears those; null until it is needed. */
+    private @Nullable JnatsQuery otherDeletionsWatch;
 
     public LiveAccounts(ClusterConnectionSettings credentials) {
         this.credentials = credentials;
@@ -119,17 +127,23 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
         }
     }
 
-    /** Shows the watches of all accounts which consumers exist. */
-    public synchronized void identifyConsumers(ClusterSnapshot snapshot) {
+    /** Shows the watches which consumers exist. The system account watches the accounts without credentials. */
+    public synchronized void identifyConsumers(ClusterSnapshot snapshot) throws QueryFault {
+        otherDeletions.observe(snapshot);
+        if (otherDeletions.hasAccounts() && (otherDeletionsWatch == null || otherDeletionsWatch.isClosed())) {
+            otherDeletionsWatch = JnatsQuery.connectToSystemAccount(credentials, greetings(credentials.system()));
+            otherDeletionsWatch.watch(otherDeletions);
+        }
         for (StreamState stream : snapshot.streams()) {
             Optional.ofNullable(deletions.get(stream.account())).ifPresent(watch -> watch.observe(stream));
         }
     }
 
-    /** Returns the deletions that were confirmed in the {@linkplain #watchConsumerDeletions watched} accounts. */
+    /** Returns the deletions that were confirmed in the {@linkplain #watchConsumerDeletions watched} accounts, or heard in others. */
     public synchronized List<ConsumerDeletion> consumerDeletions() {
-        return deletions.values().stream()
-                .flatMap(watch -> watch.confirmed().stream())
+        return Stream.concat(
+                        deletions.values().stream().flatMap(watch -> watch.confirmed().stream()),
+                        otherDeletions.accepted().stream())
                 .toList();
     }
 
@@ -195,5 +209,8 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
             }
         }
         transfers.values().forEach(Transfer::close);
+        if (otherDeletionsWatch != null) {
+            otherDeletionsWatch.close();
+        }
     }
 }

@@ -3,7 +3,8 @@ package io.stretchc.cluster.snapshot;
 import java.time.Instant;
 
 /**
- * The deletion of a durable consumer, which the servers have confirmed to a client.
+ * The deletion of a durable consumer, which the servers have confirmed to a client. In an account without credentials, only
+ * its request is known.
  *
  * @param created identifies the consumer. One that comes back keeps this time, and one that a client creates again gets
  *     a new one
@@ -24,6 +25,18 @@ public record ConsumerDeletion(String account, String stream, String consumer, I
                 .flatMap(state -> state.consumer(consumer))
                 .filter(state -> state.live() != null && created.equals(state.created()))
                 .isPresent();
+    }
+
+    /** Returns the outcome in a snapshot that is younger than the deletion. */
+    public Outcome outcomeIn(ClusterSnapshot snapshot) {
+        if (!isContradictedBy(snapshot)) {
+            return Outcome.NOT_SEEN_AGAIN;
+        }
+        return snapshot.stream(account, stream)
+                .flatMap(state -> state.consumer(consumer))
+                .flatMap(ConsumerState::findUnused)
+                .map(unused -> Outcome.BACK_UNUSED)
+                .orElse(Outcome.BACK_IN_USE);
     }
 
     /** Returns this deletion as it is known after requests may have been missed. */

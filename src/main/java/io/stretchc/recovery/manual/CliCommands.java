@@ -134,6 +134,12 @@ public final class CliCommands implements RepairAction.ConfigCommands {
                 "{stream_name, action: \"update\", config: (" + filter + ")}");
     }
 
+    @Override
+    public String awaitSecondReplica(StreamId stream, String consumer) {
+        return "until " + forConsumer(stream, consumer, "info --json")
+                + " | jq '[.cluster.replicas[]?.current] == [true]' | grep -qx true; do sleep 1; done";
+    }
+
     private String updateRequest(StreamId stream, String subject, String infoCommand, String... jqArguments) {
         return "nats request --no-templates " + ShellWord.joinQuoted(contextOption(stream.account()), subject) + " \"$("
                 + infoCommand + " | jq " + ShellWord.joinQuoted(jqArguments) + ")\"";

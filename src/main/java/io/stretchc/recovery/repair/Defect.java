@@ -100,6 +100,11 @@ public abstract class Defect {
         return Optional.empty();
     }
 
+    /** Returns a sentence for the plan if its run can cause this defect without noticing. */
+    public Optional<String> describeUnchecked(Plan plan) {
+        return Optional.empty();
+    }
+
     public final RepairKind kind() {
         return kind;
     }

@@ -62,6 +62,11 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         return this;
     }
 
+    /** Returns the part of this postcondition with which its step ends if the rest does not follow in time. */
+    default Optional<Condition> essentialPart() {
+        return Optional.empty();
+    }
+
     /** Returns whether waiting is pointless, because the condition cannot become true without an intervention. */
     default boolean isUnsatisfiable(ClusterSnapshot snapshot) {
         return false;

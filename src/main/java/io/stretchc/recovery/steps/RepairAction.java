@@ -1,16 +1,18 @@
 package io.stretchc.recovery.steps;
 
 import io.stretchc.cluster.served.ClientDeletion;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
+import io.stretchc.release.ScaleUp;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * An action on a stream that only the remedies of defects use. It passes the same guards as any other action. No plan
@@ -50,11 +52,14 @@ public non-sealed interface RepairAction extends StreamAction {
         return List.of();
     }
 
-    /** Formats commands that read a configuration, change it with a jq filter, and send it back. */
+    /** Formats the commands of repairs. An update reads a configuration, changes it with a jq filter, and sends it back. */
     interface ConfigCommands {
         String updateStream(StreamId stream, String filter);
 
         String updateConsumer(StreamId stream, String consumer, String filter);
+
+        /** Returns a command that ends when a consumer with two replicas has a current follower. */
+        String awaitSecondReplica(StreamId stream, String consumer);
     }
 
     private static String describeGroup(StreamId stream, String consumer) {
@@ -193,10 +198,22 @@ public non-sealed interface RepairAction extends StreamAction {
         public List<String> manualCommands(ConfigCommands cli, StreamState current) {
             return consumers.stream()
                     .flatMap(name -> current.consumer(name).stream())
-                    .flatMap(consumer -> Stream.of(1, consumer.replicas())
-                            .map(replicas -> cli.updateConsumer(
-                                    stream, consumer.name(), ".config | .num_replicas = " + replicas)))
+                    .flatMap(consumer -> rescale(cli, consumer, current).stream())
                     .toList();
+        }
+
+        /** The stage with two replicas does no harm on the versions that do not need it. */
+        private List<String> rescale(ConfigCommands cli, ConsumerState consumer, StreamState current) {
+            IntFunction<String> scale =
+                    replicas -> cli.updateConsumer(stream, consumer.name(), ".config | .num_replicas = " + replicas);
+            int wanted = consumer.replicas() == 0 ? current.config().replicas() : consumer.replicas();
+            return wanted > ScaleUp.INTERIM_REPLICAS
+                    ? List.of(
+                            scale.apply(1),
+                            scale.apply(ScaleUp.INTERIM_REPLICAS),
+                            cli.awaitSecondReplica(stream, consumer.name()),
+                            scale.apply(consumer.replicas()))
+                    : List.of(scale.apply(1), scale.apply(consumer.replicas()));
         }
 
         @Override

@@ -334,6 +334,12 @@ public sealed interface StreamCondition extends Condition
                             && areConsumersCurrent(snapshot, state));
         }
 
+        /** The system account cannot repair a consumer, which must not keep other streams from accepting writes. */
+        @Override
+        public Optional<Condition> essentialPart() {
+            return Optional.of(new StreamCurrent(stream, 1, lastSequence));
+        }
+
         @Override
         public String describe() {
             return Messages.format(

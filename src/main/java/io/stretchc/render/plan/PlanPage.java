@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Builds the variables that the templates {@code plan.html.j2} and {@code plan.md.j2} share.
@@ -124,7 +125,9 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
                 formatName.apply(PlanSummary.describeSteps(plan)),
                 PlanTimeEstimate.describe(plan),
                 formatSentence.apply(plan.strategy().reason()),
-                formatAll(Defects.announceBriefly(plan).stream().toList()),
+                formatAll(
+                        Stream.concat(Defects.announceBriefly(plan).stream(), Defects.describeUnchecked(plan).stream())
+                                .toList()),
                 formatAll(stepNotes),
                 PlanDescriptions.POINT_OF_NO_RETURN,
                 StepGroup.groupAll(plan).stream().map(this::buildGroup).toList(),

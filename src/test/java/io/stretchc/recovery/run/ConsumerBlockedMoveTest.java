@@ -49,7 +49,7 @@ class ConsumerBlockedMoveTest {
 
         move.run.runToEnd();
 
-        assertThat(move.requests).containsExactly(SCALE_BILLING, REMOVE_PEER, SCALE_BILLING);
+        assertThat(move.requests).containsExactly(SCALE_BILLING, SCALE_BILLING, REMOVE_PEER, SCALE_BILLING);
         assertThat(move.hasEndedUnharmed()).isTrue();
     }
 
@@ -60,7 +60,7 @@ class ConsumerBlockedMoveTest {
 
         move.run.runToEnd();
 
-        assertThat(move.requests).containsExactly(SCALE_BILLING, REMOVE_PEER, SCALE_BILLING);
+        assertThat(move.requests).containsExactly(SCALE_BILLING, SCALE_BILLING, REMOVE_PEER, SCALE_BILLING);
         assertThat(move.hasEndedUnharmed()).isTrue();
     }
 
@@ -82,7 +82,7 @@ class ConsumerBlockedMoveTest {
 
         assertThat(move.requests)
                 .filteredOn("CONSUMER.DURABLE.CREATE.foo.new"::equals)
-                .hasSize(2);
+                .hasSize(3);
         assertThat(move.hasEndedUnharmed()).isTrue();
     }
 

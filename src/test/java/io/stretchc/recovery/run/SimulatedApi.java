@@ -383,10 +383,16 @@ final class SimulatedApi {
                                 request.path("config").path("num_replicas").asInt());
             case "DELETE" ->
                 consumer.map(group -> deleteConsumer(stream.id(), group)).orElse(CONSUMER_NOT_FOUND);
+            case "INFO" -> consumer.map(SimulatedApi::describeConsumer).orElse(CONSUMER_NOT_FOUND);
             case "LEADER.STEPDOWN" ->
                 consumer.map(group -> stepDown(stream.id(), group, request)).orElse(CONSUMER_NOT_FOUND);
             default -> throw new IllegalArgumentException("The simulated servers do not know CONSUMER." + operation);
         };
+    }
+
+    /** A new replica is current at once. */
+    private static Reply describeConsumer(SimulatedConsumers.Group consumer) {
+        return new Reply.Answer(consumer.leader() == null ? "{}" : StuckClusters.WITH_CURRENT_FOLLOWER);
     }
 
     private Reply putConsumer(StreamGroup stream, String name, int replicas) {

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 
 /** For each repair, a simulated run whose cluster is stuck until that repair has been made. */
 public final class StuckClusters {
+    static final String WITH_CURRENT_FOLLOWER = """
+            {"cluster":{"leader":"emea_1","replicas":[{"current":true}]}}""";
+
     private static final StreamId FOO = new StreamId("APP", "foo");
     private static final String SUCCESS = "{}";
 
@@ -196,6 +199,8 @@ public final class StuckClusters {
                                 JsonText.parseOrMissing(payload).path("config"))
                         .replicas();
                 isStuck &= replicas == originalReplicas;
+            } else if (subject.equals("$JS.API.CONSUMER.INFO.foo.billing")) {
+                return Optional.of(WITH_CURRENT_FOLLOWER);
             } else {
                 return Optional.empty();
             }

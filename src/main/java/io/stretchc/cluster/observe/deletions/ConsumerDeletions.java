@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Follows the API traffic of one account, and knows which durable consumers its clients have deleted and not created again.
@@ -28,8 +29,11 @@ public final class ConsumerDeletions {
     private static final String CREATE_DURABLE = "$JS.API.CONSUMER.DURABLE.CREATE.";
     private static final String AUDIT = "$JS.EVENT.ADVISORY.API";
 
+    public static final List<String> REQUEST_SUBJECTS = List.of(DELETE + ">", CREATE + ">", CREATE_DURABLE + ">");
+
     /** The subjects whose messages {@link #accept} needs, in the order of their arrival. */
-    public static final List<String> SUBJECTS = List.of(DELETE + ">", CREATE + ">", CREATE_DURABLE + ">", AUDIT);
+    public static final List<String> SUBJECTS =
+            Stream.concat(REQUEST_SUBJECTS.stream(), Stream.of(AUDIT)).toList();
 
     private final String account;
 
@@ -63,6 +67,14 @@ public final class ConsumerDeletions {
         } else {
             forgetIfCreated(JsonText.parseOrMissing(payload));
         }
+    }
+
+    /** Decides the open requests, for a caller that gets no advisories. */
+    synchronized void settleRequests(boolean areAccepted) {
+        if (areAccepted) {
+            confirmed.putAll(requested);
+        }
+        requested.clear();
     }
 
     /** A request that arrives late can meet the snapshot of a later consumer, which is younger than the advisory. */

@@ -70,6 +70,7 @@ public final class HealthChecks {
             LinkChecks::checkGateways,
             LinkChecks::checkLeafNodes,
             CertificateChecks::checkExpiry,
+            ConsumerReturnChecks::listUndecided,
             StreamChecks::checkDeclaredStreamsExist);
 
     /**

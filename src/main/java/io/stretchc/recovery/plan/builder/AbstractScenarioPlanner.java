@@ -427,7 +427,7 @@ public abstract class AbstractScenarioPlanner {
                     context.streams(stream -> !projected.isInvolved(stream)
                             && stream.hasStuckConsumer(context)
                             && context.hasCredentialsFor(stream.id())),
-                    "A consumer of this stream is under-replicated, or has a quorum but no leader.");
+                    "A consumer of this stream is under-replicated, has a peer that the stream has left, or has a quorum but no leader.");
             new PlanAccounts(context, findings).leaveMisplacedStreams(placements);
         }
         for (StreamAssessment stream : context.streams()) {

@@ -247,12 +247,14 @@ public record StreamAssessment(
     }
 
     /**
-     * Returns whether a durable consumer lacks replicas, or has no leader although enough of its peers are reachable.
+     * Returns whether a durable consumer lacks replicas, has a stray one, or has no leader although enough of its peers are reachable.
      */
     public boolean hasStuckConsumer(PlanningContext context) {
         Predicate<Member> isReachable = peer -> peer.name() != null && context.isReachable(peer.name());
         return state.consumers().stream()
-                .anyMatch(consumer -> consumer.isLeaderless(isReachable) || consumer.isUnderReplicated(replicas));
+                .anyMatch(consumer -> consumer.isLeaderless(isReachable)
+                        || consumer.isUnderReplicated(replicas)
+                        || consumer.hasStrayReplica(state, isReachable));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.failover;
 
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.builder.PlanFindings;
@@ -10,6 +11,7 @@ import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.Comparator;
@@ -44,6 +46,7 @@ final class SystemAccountRecovery {
 
     private Optional<ServerName> metaLeader = Optional.empty();
     private boolean restoresWritesByRemovals;
+    private boolean awaitsConsumers;
 
     SystemAccountRecovery(
             PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order) {
@@ -261,6 +264,10 @@ final class SystemAccountRecovery {
                 steps.awaitNewPeers(stream, replicas, isRefilled(stream) ? gone : List.of())
                         .addWithReason("The new replica must have the messages before the next lost peer is"
                                 + " replaced, or empty replicas could elect a leader.");
+                if (!awaitsConsumers && stream.state().consumers().stream().anyMatch(ConsumerState::durable)) {
+                    awaitsConsumers = true;
+                    findings.warn(new ConsumerWarning.StuckConsumersMayBeReset());
+                }
             }
         }
     }

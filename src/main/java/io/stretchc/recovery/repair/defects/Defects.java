@@ -81,6 +81,13 @@ public final class Defects {
                 repairableBy(plan).stream().map(Defect::treatment).distinct().toList());
     }
 
+    /** Returns a sentence for each defect that a run of the plan can cause without noticing. */
+    public static List<String> describeUnchecked(Plan plan) {
+        return ALL.stream()
+                .flatMap(defect -> defect.describeUnchecked(plan).stream())
+                .toList();
+    }
+
     private static Optional<String> toSentence(String introduction, List<String> repairs) {
         return repairs.isEmpty() ? Optional.empty() : Optional.of(introduction + String.join("; ", repairs) + ".");
     }

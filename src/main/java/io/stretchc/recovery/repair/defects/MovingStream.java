@@ -109,17 +109,8 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
                 && state.members().size() == state.config().replicas();
     }
 
-    /** Returns whether a durable consumer has a peer that the stream has left. That replica can never start. */
     boolean hasStrayReplica(ConsumerState consumer) {
-        ConsumerState.Live live = consumer.live();
-        return consumer.durable()
-                && live != null
-                && state.hasMember(live.leader())
-                && consumer.members().stream()
-                        .anyMatch(peer -> isReachable(peer)
-                                && peer.name() != null
-                                && !state.hasMember(peer.name())
-                                && state.replicaOn(peer.name()).isEmpty());
+        return consumer.hasStrayReplica(state, this::isReachable);
     }
 
     List<ServerName> stayingServers() {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -45,6 +46,13 @@ final class ReturnedConsumer extends Defect {
         return Scopes.isVerification(step)
                 ? ReassignedStreams.of(plan).stream().anyMatch(plan::hasCredentialsFor)
                 : Scopes.isWait(plan, step) && ReassignedStreams.of(plan).contains(step.action().stream());
+    }
+
+    @Override
+    public Optional<String> describeUnchecked(Plan plan) {
+        return ReassignedStreams.of(plan).isEmpty()
+                ? Optional.empty()
+                : Optional.of("Not checked: consumers deleted while `apply` is interrupted can return.");
     }
 
     @Override

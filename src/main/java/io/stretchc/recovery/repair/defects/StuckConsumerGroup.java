@@ -6,6 +6,8 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
@@ -25,11 +27,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A consumer has a reachable quorum but no leader, or lacks current replicas, until it gets a new Raft group. The peers of
  * a consumer that has moved count the former peers again if all of them are killed soon after the move (2.14.10). And if a
  * deleted consumer returns, a replica that has kept the former Raft log ignores its leader (2.12.15).
+ *
+ * <p>nats-server refuses to scale a consumer of a work queue or an interest stream, and an election does not help. Such a
+ * consumer is left to the operator.
  */
 final class StuckConsumerGroup extends Defect {
     static final Duration DELAY = Duration.ofSeconds(30);
@@ -59,19 +65,51 @@ final class StuckConsumerGroup extends Defect {
                         ? findPeersWithoutProgress(id, consumer, examination.earlier())
                         : List.of();
                 if (!behind.isEmpty()) {
-                    // The consumers of a work queue or an interest stream cannot be scaled by themselves.
                     List<RepairAction> remedy = stream.config().hasLimitsRetention()
                             ? List.of(new RescaleConsumers(id, List.of(consumer.name())))
                             : List.of();
-                    String text = Messages.format(
-                            "Consumer `%s` has reduced fault tolerance: %s [stays|stay] behind its leader,"
-                                    + " although the stream is fully replicated.",
-                            consumer.name(), behind);
+                    String text = describeLag(stream, consumer, behind);
                     symptoms.add(new Symptom(id, consumer.name(), Invariant.IV210, text, remedy));
                 }
             }
         }
         return symptoms;
+    }
+
+    @Override
+    public Optional<String> explainTimeout(Plan plan, Progress progress, Step step, ClusterSnapshot snapshot) {
+        return Stream.ofNullable(step.action().stream())
+                .filter(id -> step.action().awaitsReplication())
+                .flatMap(id -> id.in(snapshot).stream())
+                .filter(stream -> !stream.config().hasLimitsRetention() && isSettled(stream, snapshot))
+                .flatMap(stream -> stream.consumers().stream()
+                        .flatMap(consumer -> describeObstacle(stream, consumer, snapshot).stream()))
+                .findFirst();
+    }
+
+    private static Optional<String> describeObstacle(
+            StreamState stream, ConsumerState consumer, ClusterSnapshot snapshot) {
+        if (consumer.isLeaderless(peer -> Groups.isReachable(peer, snapshot))) {
+            return Optional.of(Messages.format("""
+                    Consumer `%s` delivers no messages: it has a quorum, but elects no leader. nats-server cannot give it
+                    another Raft group. Delete it and create it again; on an interest stream, first save the messages that only
+                    it still needs. Then run this command again.""", consumer.name()));
+        }
+        return lagsOnSettledStream(consumer, stream, snapshot)
+                ? Optional.of(describeLag(
+                        stream, consumer, findPeersWithoutProgress(StreamId.of(stream), consumer, snapshot)))
+                : Optional.empty();
+    }
+
+    private static String describeLag(StreamState stream, ConsumerState consumer, List<String> behind) {
+        String text = Messages.format("""
+                Consumer `%s` has reduced fault tolerance: %s [stays|stay] behind its leader, although the stream is fully
+                replicated.""", consumer.name(), behind);
+        if (stream.config().hasLimitsRetention()) {
+            return text;
+        }
+        String removal = CliCommands.forOwner("cluster peer-remove -f", List.of(), stream.name(), behind.get(0));
+        return text + " It cannot be scaled by itself. Run `" + removal + "` in its account, then plan and apply.";
     }
 
     private static List<String> findPeersWithoutProgress(
@@ -97,9 +135,13 @@ final class StuckConsumerGroup extends Defect {
         Predicate<Member> isReachable = peer -> Groups.isReachable(peer, snapshot);
         return consumer.isCatchingUp(isReachable)
                 && consumer.members().stream().allMatch(peer -> peer.name() != null && stream.hasMember(peer.name()))
-                && stream.live().leader() != null
+                && isSettled(stream, snapshot);
+    }
+
+    private static boolean isSettled(StreamState stream, ClusterSnapshot snapshot) {
+        return stream.live().leader() != null
                 && stream.members().size() == stream.config().replicas()
-                && stream.members().stream().allMatch(isReachable.and(Member::keepsUp));
+                && stream.members().stream().allMatch(peer -> Groups.isReachable(peer, snapshot) && peer.keepsUp());
     }
 
     private static Optional<String> findSymptom(ConsumerState consumer, StreamState stream, ClusterSnapshot snapshot) {
@@ -122,7 +164,7 @@ final class StuckConsumerGroup extends Defect {
      */
     private static boolean canGetMissingReplica(ConsumerState consumer, StreamState stream) {
         int lastingPeers = Math.min(stream.members().size(), stream.config().replicas());
-        return stream.config().hasLimitsRetention() && consumer.isUnderReplicated(lastingPeers);
+        return consumer.isUnderReplicated(lastingPeers);
     }
 
     private static final class Watch implements Detector {
@@ -140,6 +182,7 @@ final class StuckConsumerGroup extends Defect {
             var symptoms = new LinkedHashMap<String, String>();
             site.stream()
                     .in(snapshot)
+                    .filter(state -> state.config().hasLimitsRetention())
                     .ifPresent(state -> state.consumers().stream()
                             .filter(consumer -> suspects.isEmpty() || suspects.contains(consumer.name()))
                             .forEach(consumer -> findSymptom(consumer, state, snapshot)

@@ -1,14 +1,17 @@
 package io.stretchc.recovery.run.calls;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
@@ -17,9 +20,12 @@ import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.Cluster;
+import io.stretchc.recovery.run.ElapsedTimer;
 import io.stretchc.recovery.run.Recorder;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ScaleUp;
+import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +38,8 @@ import java.util.stream.Stream;
  * deletes it, and the second gives it its configuration again.
  *
  * <p>The configuration is in the journal before the first request. The repair stays pending, in this run and in later
- * ones, until the second request has succeeded. The calls run on other threads than the engine.
+ * ones, until the second request has succeeded. A consumer that is to grow from one replica goes through the stages of
+ * {@link ScaleUp}. The calls run on other threads than the engine.
  */
 public final class ConsumerRepairs {
 
@@ -51,6 +58,11 @@ public final class ConsumerRepairs {
      * deletion, and the next snapshot shows those that remain, so this only paces the requests.
      */
     private static final Duration EPHEMERAL_DELETION_TIMEOUT = Duration.ofMillis(20);
+
+    /** Longer than two failed elections. */
+    private static final Duration SECOND_REPLICA_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration SECOND_REPLICA_INTERVAL = Duration.ofMillis(100);
 
     private final JetStreamApi api;
     private final Recorder journal;
@@ -84,18 +96,76 @@ public final class ConsumerRepairs {
     }
 
     /** Scales consumers to one replica and back, which gives them new Raft groups and keeps their positions. */
-    public Call rescale(StreamId stream, List<ConsumerState> consumers) {
+    public Call rescale(StreamId stream, List<ConsumerState> consumers, ClusterSnapshot snapshot) {
         return new Call(
                 "scale " + formatNames(consumers) + " to one replica, and back",
                 RETRY_INTERVAL,
-                () -> repair(
-                        stream,
-                        consumers,
-                        Change.SCALE,
-                        saved -> create(
-                                saved,
-                                ParsedConsumerConfig.parse(saved.config()).withReplicas(1)),
-                        "success"));
+                () -> repair(stream, consumers, Change.SCALE, saved -> scaleDown(saved, snapshot), "success"));
+    }
+
+    private Reply scaleDown(SavedConsumer saved, ClusterSnapshot snapshot) throws QueryFault {
+        ParsedConsumerConfig config = ParsedConsumerConfig.parse(saved.config());
+        Reply reply = create(saved, config.withReplicas(1));
+        return reply.mayHaveSucceeded() ? prepareGrowth(saved, config, snapshot) : reply;
+    }
+
+    /** Takes a consumer that has yet to get a current second replica through that stage. */
+    private Reply prepareGrowth(
+            SavedConsumer saved, ConsumerState present, ParsedConsumerConfig wanted, ClusterSnapshot snapshot)
+            throws QueryFault {
+        boolean hasSingleCopy = present.replicas() == present.members().size()
+                && (present.replicas() == 1
+                        || (present.replicas() == ScaleUp.INTERIM_REPLICAS
+                                && !present.members().stream().allMatch(Member::keepsUp)));
+        return hasSingleCopy ? prepareGrowth(saved, wanted, snapshot) : Reply.success("success");
+    }
+
+    /** Gives a consumer with one replica a second one if it needs that stage, and waits until that is current. */
+    private Reply prepareGrowth(SavedConsumer saved, ParsedConsumerConfig wanted, ClusterSnapshot snapshot)
+            throws QueryFault {
+        if (!needsSecondReplicaFirst(saved.stream(), wanted, snapshot)) {
+            return Reply.success("success");
+        }
+        JetStreamApi.Response response = send(saved, wanted.withReplicas(ScaleUp.INTERIM_REPLICAS));
+        if (isGone(response) || response.hasError(ErrorCode.NO_LIMITS_FOR_TIER)) {
+            return response.toToleratedReply();
+        }
+        return response.isSuccess() ? awaitSecondReplica(saved) : response.toReply();
+    }
+
+    /** If the stream has an unreachable peer, the consumer could get that one, and would have no quorum with two. */
+    private static boolean needsSecondReplicaFirst(StreamId id, ParsedConsumerConfig wanted, ClusterSnapshot snapshot) {
+        ServerVersion version = snapshot.oldestVersion().orElse(ServerFact.SUPPORTED.since());
+        return id.in(snapshot)
+                .filter(stream -> stream.config().hasLimitsRetention())
+                .filter(stream -> stream.members().stream()
+                        .allMatch(peer ->
+                                snapshot.ownClusterServers().stream().anyMatch(server -> peer.is(server.name()))))
+                .map(stream -> wanted.replicas() == 0 ? stream.config().replicas() : wanted.replicas())
+                .filter(replicas -> ScaleUp.needsInterimReplicas(version, 1, replicas))
+                .isPresent();
+    }
+
+    private Reply awaitSecondReplica(SavedConsumer saved) throws QueryFault {
+        var waited = new ElapsedTimer(clock);
+        while (!waited.exceeds(SECOND_REPLICA_TIMEOUT)) {
+            JetStreamApi.Response info = api.request(saved.stream().account(), subject("INFO", saved), "");
+            JsonNode group = info.reply().tree().path("cluster");
+            if (isGone(info)
+                    || (group.hasNonNull("leader")
+                            && group.at("/replicas/0/current").asBoolean())) {
+                return Reply.success("success");
+            }
+            try {
+                clock.pause(SECOND_REPLICA_INTERVAL);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw QueryFault.lost("Interrupted while waiting for a replica.");
+            }
+        }
+        return Reply.permanentFailure(Messages.format(
+                "Consumer `%s` of `%s` has no current second replica, and could lose its position if it got more now.",
+                saved.name(), saved.stream().path()));
     }
 
     /** Saves consumers, so that {@link #restore} can give them their configurations again. */
@@ -113,7 +183,8 @@ public final class ConsumerRepairs {
     }
 
     /** Sets the replicas of consumers, until {@link #restore} restores their own number. */
-    public Call scaleTemporarily(StreamId stream, List<ConsumerState> consumers, int replicas) {
+    public Call scaleTemporarily(
+            StreamId stream, List<ConsumerState> consumers, int replicas, ClusterSnapshot snapshot) {
         return new Call(
                 "scale " + formatNames(consumers) + " to " + Messages.formatCount(replicas, "replica") + " for a while",
                 SCALE_UP_TIME,
@@ -122,7 +193,10 @@ public final class ConsumerRepairs {
                         Reply reply;
                         try {
                             SavedConsumer saved = save(stream, consumer, Change.SCALE);
-                            reply = create(saved, consumer.parsedConfig().withReplicas(replicas));
+                            ParsedConsumerConfig wanted =
+                                    consumer.parsedConfig().withReplicas(replicas);
+                            Reply prepared = prepareGrowth(saved, consumer, wanted, snapshot);
+                            reply = prepared.mayHaveSucceeded() ? create(saved, wanted) : prepared;
                         } catch (RecorderFault e) {
                             reply = Reply.permanentFailure(String.valueOf(e.getMessage()));
                         }
@@ -231,7 +305,9 @@ public final class ConsumerRepairs {
         ParsedConsumerConfig original = ParsedConsumerConfig.parse(saved.config());
         Optional<ConsumerState> existing = findExisting(saved, snapshot);
         if (existing.isPresent()) {
-            return configure(saved, existing.get().parsedConfig().withReplicas(original.replicas()));
+            ParsedConsumerConfig wanted = existing.get().parsedConfig().withReplicas(original.replicas());
+            Reply prepared = prepareGrowth(saved, existing.get(), wanted, snapshot);
+            return prepared.mayHaveSucceeded() ? configure(saved, wanted) : prepared;
         }
         ObjectNode fields = original.toTree();
         List<String> redacted = JsonRedaction.removePlaceholders(fields);
@@ -308,8 +384,13 @@ public final class ConsumerRepairs {
         return Reply.success("deleted");
     }
 
-    /** A consumer that is only scaled must not come back if its application has just deleted it. */
     private Reply create(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
+        JetStreamApi.Response response = send(saved, config);
+        return isGone(response) ? response.toToleratedReply() : response.toReply();
+    }
+
+    /** A consumer that is only scaled must not come back if its application has just deleted it. */
+    private JetStreamApi.Response send(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
         ObjectNode request = JsonNodeFactory.instance
                 .objectNode()
                 .put("stream_name", saved.stream().name());
@@ -317,11 +398,13 @@ public final class ConsumerRepairs {
         if (saved.change() == Change.SCALE) {
             request.put("action", "update");
         }
-        JetStreamApi.Response response =
-                api.request(saved.stream().account(), subject("DURABLE.CREATE", saved), JsonText.toLine(request));
-        boolean isDeleted =
-                response.hasError(ErrorCode.CONSUMER_DOES_NOT_EXIST) || response.hasError(ErrorCode.STREAM_NOT_FOUND);
-        return isDeleted ? response.toToleratedReply() : response.toReply();
+        return api.request(saved.stream().account(), subject("DURABLE.CREATE", saved), JsonText.toLine(request));
+    }
+
+    private static boolean isGone(JetStreamApi.Response response) {
+        return response.hasError(ErrorCode.CONSUMER_DOES_NOT_EXIST)
+                || response.hasError(ErrorCode.CONSUMER_NOT_FOUND)
+                || response.hasError(ErrorCode.STREAM_NOT_FOUND);
     }
 
     private static String subject(String operation, SavedConsumer saved) {

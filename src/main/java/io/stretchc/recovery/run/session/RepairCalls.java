@@ -141,13 +141,14 @@ record RepairCalls(ApplySession session, ClusterSnapshot snapshot)
     @Override
     public Optional<Call> scaleConsumers(ScaleConsumers action) {
         return find(action.stream(), action.consumers())
-                .map(found -> session.consumerRepairs.scaleTemporarily(action.stream(), found, action.replicas()));
+                .map(found ->
+                        session.consumerRepairs.scaleTemporarily(action.stream(), found, action.replicas(), snapshot));
     }
 
     @Override
     public Optional<Call> rescaleConsumers(RescaleConsumers action) {
         return find(action.stream(), action.consumers())
-                .map(found -> session.consumerRepairs.rescale(action.stream(), found));
+                .map(found -> session.consumerRepairs.rescale(action.stream(), found, snapshot));
     }
 
     @Override

@@ -42,6 +42,11 @@ public record ReturnedConsumers(ApplySession session) {
 
     private static final Duration DELETION_EFFECT_TIME = Duration.ofMillis(500);
 
+    private static final String CONFIRMED_DELETION =
+            "A client deleted it while this plan ran, and nats-server has brought it back. ";
+    private static final String REQUESTED_DELETION =
+            "A client requested its deletion while this plan ran. nats-server has brought it back, or lost the request. ";
+
     /** Writes the new deletions to the journal, so that a later run can recognise a consumer that has come back. */
     public void recordDeletions(Step step) throws RecorderFault {
         List<ConsumerDeletion> unrecorded = session.setup.cluster().consumerDeletions().stream()
@@ -71,19 +76,26 @@ public record ReturnedConsumers(ApplySession session) {
                 .toList();
     }
 
-    /** A consumer that is in use after an interruption counts as created again by its client. */
+    /**
+     * A consumer that is in use after an interruption counts as created again by its client. The snapshot can be older
+     * than a deletion, so the consumer's leader is asked, or without credentials a later snapshot.
+     */
     private void addHeard(ClusterSnapshot snapshot, Map<String, String> violations) throws QueryFault {
         List<ConsumerDeletion> candidates = Stream.concat(
                         session.setup.cluster().consumerDeletions().stream(),
                         session.progress.earlierConsumerDeletions().stream())
                 .filter(deletion -> deletion.isContradictedBy(snapshot))
                 .toList();
+        ClusterSnapshot later =
+                candidates.isEmpty() ? snapshot : session.setup.cluster().look();
         for (ConsumerDeletion deletion : candidates) {
-            Outcome outcome = readOutcome(deletion);
+            boolean hasCredentials =
+                    session.setup.cluster().account(deletion.account()).isPresent();
+            Outcome outcome = hasCredentials ? readOutcome(deletion) : deletion.outcomeIn(later);
             if (outcome == Outcome.BACK_UNUSED || (outcome == Outcome.BACK_IN_USE && deletion.isFollowed())) {
                 violations.put(
                         subjectOf(streamOf(deletion), deletion.consumer()),
-                        "A client deleted it while this plan ran, and nats-server has brought it back. "
+                        (hasCredentials ? CONFIRMED_DELETION : REQUESTED_DELETION)
                                 + ConsumerReturnChecks.describeRemoval(deletion.stream(), deletion.consumer()));
             }
         }
@@ -106,6 +118,20 @@ public record ReturnedConsumers(ApplySession session) {
                             subjectOf(StreamId.of(stream), consumer.name()),
                             ConsumerReturnChecks.describe(stream, consumer)));
         }
+    }
+
+    /** Names the consumers that can have come back unheard, because an earlier run was interrupted. */
+    public Optional<String> describeUnchecked(ClusterSnapshot snapshot) {
+        Set<StreamId> reassigned = session.progress.runs() > 1 ? ReassignedStreams.of(session.plan()) : Set.of();
+        var declared = new DeclaredStreamIndex(session.setup.topology());
+        List<String> unused = snapshot.streams().stream()
+                .filter(stream -> reassigned.contains(StreamId.of(stream)))
+                .flatMap(stream -> ConsumerReturnChecks.findUnusedUndeclared(stream, declared)
+                        .map(consumer -> session.plan().displayName(StreamId.of(stream)) + "/" + consumer.name()))
+                .toList();
+        return unused.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
+                        Not checked: whether a client deleted the unused [consumer|consumers] %s while `apply` was
+                        interrupted. A move can bring such a consumer back; see `stretchc explain IV411`.""", unused));
     }
 
     private static String subjectOf(StreamId stream, String consumer) {

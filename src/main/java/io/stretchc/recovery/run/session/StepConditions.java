@@ -3,23 +3,38 @@ package io.stretchc.recovery.run.session;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ElapsedTimer;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The preconditions and postconditions of a step in this run. Conditions on a deleted stream count as met. */
 public final class StepConditions {
+    /** How long a step waits for more than the essential part of a condition. Longer than two failed elections. */
+    private static final Duration OPTIONAL_WAIT = Duration.ofSeconds(30);
+
     private final ApplySession session;
     private final Step step;
     private final List<Condition> preconditions;
     private final List<Condition> postconditions;
     private final boolean calledByEarlierRun;
+
+    /** For each postcondition, the time since its essential part first held. */
+    private final Map<Condition, ElapsedTimer> sinceEssentialPart = new HashMap<>();
+
+    private final Set<Condition> waived = new HashSet<>();
 
     public StepConditions(ApplySession session, Step step) {
         this.session = session;
@@ -88,7 +103,22 @@ public final class StepConditions {
     }
 
     List<Condition> unmetPostconditions(ClusterSnapshot snapshot) {
-        return unmet(postconditions, snapshot);
+        return unmet(postconditions, snapshot).stream()
+                .filter(condition -> !waiveIfOverdue(condition, snapshot))
+                .toList();
+    }
+
+    private boolean waiveIfOverdue(Condition condition, ClusterSnapshot snapshot) {
+        boolean isOverdue =
+                condition.essentialPart().filter(part -> part.holds(snapshot)).isPresent()
+                        && sinceEssentialPart
+                                .computeIfAbsent(condition, unused -> new ElapsedTimer(session.clock()))
+                                .exceeds(OPTIONAL_WAIT);
+        if (isOverdue && waived.add(condition)) {
+            session.say(Messages.format(
+                    "  Warning: writes come first, so `apply` stops waiting until %s.", condition.describe()));
+        }
+        return isOverdue;
     }
 
     /** Returns what the step waits for: its unmet preconditions until it has called, then its unmet postconditions. */

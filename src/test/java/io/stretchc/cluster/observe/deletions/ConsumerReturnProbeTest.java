@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ConsumerReturnProbeTest {
@@ -129,6 +130,23 @@ class ConsumerReturnProbeTest {
         cause.accept(history);
 
         assertThat(findViolations(history.probe())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.10.27, false, 1", "2.12.15, false, 1", "2.12.15, true, 0", "2.15.4, false, 0"})
+    void anUnusedConsumerIsShownAsNotCheckedAfterAnElection(String version, boolean isUsed, int entries)
+            throws QueryFault {
+        var history = new History();
+        history.version = version;
+        history.isUsed = isUsed;
+        history.term = 2;
+        ClusterSnapshot snapshot = history.probe();
+        var context = new CheckContext(ClusterFixture.TOPOLOGY, snapshot, snapshot, null, ConfigComparison.UNKNOWN);
+
+        assertThat(HealthChecks.evaluateInvariants(context))
+                .filteredOn(finding -> finding.invariant() == Invariant.IV411)
+                .flatMap(Finding::notChecked)
+                .hasSize(entries);
     }
 
     private static List<Finding> findViolations(ClusterSnapshot snapshot) {

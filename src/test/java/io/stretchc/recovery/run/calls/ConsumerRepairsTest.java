@@ -10,6 +10,7 @@ import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.Cluster;
@@ -35,7 +36,13 @@ class ConsumerRepairsTest {
             List.of(),
             null));
 
-    private static final Clock CLOCK = new Clock() {
+    private static final ClusterSnapshot NEWEST = Tenants.healthy("2.15.4").snapshot();
+    private static final ClusterSnapshot OLDEST = Tenants.healthy("2.10.27").snapshot();
+    private static final String WITH_FOLLOWER = "{\"cluster\":{\"leader\":\"a\",\"replicas\":[{\"current\":%s}]}}";
+
+    private final Clock clock = new Clock() {
+        private long nanos;
+
         @Override
         public Instant now() {
             return Instant.EPOCH;
@@ -43,29 +50,55 @@ class ConsumerRepairsTest {
 
         @Override
         public long nanos() {
-            return 0;
+            return nanos;
         }
 
         @Override
-        public void pause(Duration duration) {}
+        public void pause(Duration duration) {
+            nanos += duration.toNanos();
+        }
     };
 
     private final List<Entry> journal = new ArrayList<>();
 
     private ConsumerRepairs startRun(Cluster cluster) {
-        return new ConsumerRepairs(cluster, journal::add, CLOCK, Progress.of(journal));
+        return new ConsumerRepairs(cluster, journal::add, clock, Progress.of(journal));
     }
 
     @Test
     void secretsReachTheServerButNotTheJournal() throws QueryFault {
         var account = new ScriptedAccount();
 
-        assertThat(startRun(account).rescale(FOO, CONSUMERS).make().mayHaveSucceeded())
+        assertThat(startRun(account).rescale(FOO, CONSUMERS, NEWEST).make().mayHaveSucceeded())
                 .isTrue();
 
         assertThat(account.requests).hasSize(2).allMatch(request -> request.contains("t0k3n"));
         assertThat(journal.toString()).contains("billing").doesNotContain("t0k3n");
         assertThat(startRun(account).isPending(FOO)).isFalse();
+    }
+
+    @Test
+    void aConsumerGetsItsThirdReplicaOnlyWhenTheSecondIsCurrent() throws QueryFault {
+        var account = new ScriptedAccount("{}", "{}", WITH_FOLLOWER.formatted(false), WITH_FOLLOWER.formatted(true));
+
+        startRun(account).rescale(FOO, CONSUMERS, OLDEST).make();
+
+        assertThat(account.requests)
+                .zipSatisfy(
+                        List.of("replicas\":1", "replicas\":2", "INFO", "INFO", "replicas\":3"),
+                        (request, part) -> assertThat(request).contains(part));
+    }
+
+    @Test
+    void aConsumerWhoseSecondReplicaStaysEmptyGetsNoThird() throws QueryFault {
+        var account = new ScriptedAccount();
+        ConsumerRepairs repairs = startRun(account);
+
+        Call.Reply reply = repairs.rescale(FOO, CONSUMERS, OLDEST).make();
+
+        assertThat(reply.mayHaveSucceeded()).isFalse();
+        assertThat(account.requests).noneMatch(request -> request.contains("replicas\":3"));
+        assertThat(repairs.isPending(FOO)).isTrue();
     }
 
     @Test
@@ -86,7 +119,7 @@ class ConsumerRepairsTest {
     void theNextRunScalesBackAConsumerWhoseRescaleWasInterrupted() throws QueryFault {
         var account = new ScriptedAccount("{}", ScriptedAccount.ERROR);
         ConsumerRepairs first = startRun(account);
-        first.rescale(FOO, CONSUMERS).make();
+        first.rescale(FOO, CONSUMERS, NEWEST).make();
         assertThat(first.isPending(FOO)).isTrue();
         ClusterSnapshot healthy = ClusterFixture.healthy().snapshot();
         StreamState foo = FOO.in(healthy).orElseThrow();
@@ -106,11 +139,11 @@ class ConsumerRepairsTest {
     void aConsumerThatIsScaledTwiceGetsItsOriginalReplicasBack() throws QueryFault {
         var account = new ScriptedAccount();
         ConsumerRepairs repairs = startRun(account);
-        repairs.scaleTemporarily(FOO, CONSUMERS, 4).make();
+        repairs.scaleTemporarily(FOO, CONSUMERS, 4, NEWEST).make();
         var scaled =
                 new ConsumerState("billing", true, 4, CONSUMERS.get(0).json().replace(":3}", ":4}"), List.of(), null);
 
-        repairs.rescale(FOO, List.of(scaled)).make();
+        repairs.rescale(FOO, List.of(scaled), NEWEST).make();
 
         assertThat(account.requests).last().asString().contains("\"num_replicas\":3");
         assertThat(repairs.isPending(FOO)).isFalse();
@@ -166,7 +199,7 @@ class ConsumerRepairsTest {
             throw new Recorder.RecorderFault("The disk is full.");
         };
 
-        Call.Reply reply = new ConsumerRepairs(account, full, CLOCK, new Progress())
+        Call.Reply reply = new ConsumerRepairs(account, full, clock, new Progress())
                 .recreateDurable(FOO, CONSUMERS, "it is lost")
                 .make();
 
