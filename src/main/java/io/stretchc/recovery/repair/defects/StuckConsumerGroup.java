@@ -38,10 +38,11 @@ import java.util.stream.Stream;
  * consumer is left to the operator.
  */
 final class StuckConsumerGroup extends Defect {
+    static final String WIRE_NAME = "rescale_consumer";
     static final Duration DELAY = Duration.ofSeconds(30);
 
     StuckConsumerGroup() {
-        super("rescale_consumer", Treatments.RESCALE, DELAY);
+        super(WIRE_NAME, Treatments.RESCALE, DELAY);
     }
 
     @Override

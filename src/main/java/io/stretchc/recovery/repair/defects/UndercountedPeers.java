@@ -90,8 +90,8 @@ final class UndercountedPeers extends Defect {
 
         boolean wasScaled(Progress progress) {
             return followsScaling
-                    || progress.hasRepair(step.id(), new RepairKind(MissingReplica.WIRE_NAME))
-                    || progress.hasRepair(step.id(), new RepairKind(ConsumerBlockedMove.WIRE_NAME));
+                    || Stream.of(MissingReplica.WIRE_NAME, ConsumerBlockedMove.WIRE_NAME, StuckConsumerGroup.WIRE_NAME)
+                            .anyMatch(name -> progress.hasRepair(step.id(), new RepairKind(name)));
         }
 
         boolean isCopied(ClusterSnapshot snapshot) {
