@@ -228,6 +228,9 @@ final class PeerRemovals {
      * Returns the next actions that take the consumers off the peers in the former cluster, and leaves the stream its
      * peers. That needs a meta leader without a replica, and no server that could replace a peer. Empty without them,
      * and while consumers catch up.
+     *
+     * <p>One removal reassigns all durable consumers. If a server with a replica has just become the meta leader, it does
+     * drop that peer. Further ones would then end the move, with no replica of a consumer that had only former peers.
      */
     List<Action> reassignConsumers(MovingStream move, List<ConsumerState> consumers) {
         List<ServerName> outsiders =
@@ -243,7 +246,7 @@ final class PeerRemovals {
             return List.of(new MoveMetaLeader(outsiders));
         }
         List<Action> preparation = replicateSingleConsumers(move, consumers);
-        return preparation.isEmpty() ? remove(move.leaving()) : preparation;
+        return preparation.isEmpty() ? remove(move.leaving().subList(0, 1)) : preparation;
     }
 
     /** An empty peer can become the leader of a consumer that had one replica, so such consumers get more first. */
