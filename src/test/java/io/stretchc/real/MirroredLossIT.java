@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Connection;
+import io.nats.client.JetStreamManagement;
 import io.nats.client.PublishOptions;
+import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.ObjectInfo;
 import io.nats.client.api.ObjectMeta;
+import io.nats.client.api.Replica;
 import io.nats.client.api.StreamState;
 import io.stretchc.application.session.ExitCode;
 import java.io.ByteArrayOutputStream;
@@ -109,6 +112,41 @@ final class MirroredLossIT {
             east.jetStream().publish("ledger", new byte[1000]);
         }
         awaitMirror(east, west, "LEDGER");
+    }
+
+    @Test
+    void onlyALeaderThatHasStayedWitnessesADeletionBesideARestart() throws Exception {
+        try (var pair = new MirroredPair(
+                home, VERSION, 3, FIRST_PORT, "- { name: LEDGER, account: APP, subjects: [ledger], replicas: 3 }")) {
+            pair.deploy();
+            Connection west = pair.connect(WEST);
+            Connection east = pair.connect(EAST);
+            publishToLedger(east, west, 3);
+            ClusterInfo group =
+                    east.jetStreamManagement().getStreamInfo("LEDGER").getClusterInfo();
+
+            CommandRun afterFollower =
+                    checkpointAfterRestart(pair, group.getReplicas().get(0).getName(), 1);
+            CommandRun afterLeader = checkpointAfterRestart(pair, group.getLeader(), 2);
+
+            assertThat(afterFollower.code()).as("%s", afterFollower).isZero();
+            assertThat(afterLeader.err()).contains("--confirm-deleted APP/LEDGER");
+            assertThat(stateOf(west, "LEDGER").getFirstSequence()).isEqualTo(2);
+        }
+    }
+
+    private static CommandRun checkpointAfterRestart(MirroredPair pair, String server, long deleted) throws Exception {
+        pair.restartServer(EAST, server);
+        JetStreamManagement east = pair.connect(EAST).jetStreamManagement();
+        await().ignoreExceptions()
+                .until(() -> isCurrent(east.getStreamInfo("LEDGER").getClusterInfo()));
+        east.deleteMessage("LEDGER", deleted);
+        await().until(() -> pair.run("verify", "--in-site", EAST).code() == 0);
+        return pair.run("checkpoint");
+    }
+
+    private static boolean isCurrent(ClusterInfo group) {
+        return group.getLeader() != null && group.getReplicas().stream().allMatch(Replica::isCurrent);
     }
 
     @Test

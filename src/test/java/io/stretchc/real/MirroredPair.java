@@ -137,6 +137,12 @@ public final class MirroredPair implements AutoCloseable {
         boot(site);
     }
 
+    /** Restarts one server, and waits for the meta group of its site. */
+    public void restartServer(String site, String server) {
+        Objects.requireNonNull(running.get(site)).restartWithoutStartRace(server);
+        awaitJetStream(site);
+    }
+
     public void setPrimary(String site) throws IOException {
         Path file = home.resolve("t.yaml");
         Files.writeString(file, Files.readString(file).replaceFirst("primary: \\w+", "primary: " + site));
