@@ -30,6 +30,7 @@ public record ReplicaDamage(
         RESTARTS("only the others can have changed at a restart, or begun incomplete"),
         MAJORITY("they are the majority, which is no proof"),
         ORIGINAL("the others are on stand-ins"),
+        CONSUMERS("the others lack messages that no consumer has received"),
         LEADER("clients read it, and nothing shows which is right"),
         SIZE("it has the most messages, and nothing shows which is right"),
         NONE("");
@@ -57,6 +58,15 @@ public record ReplicaDamage(
         return differs && stream.findReplicaAheadOfLeader().isEmpty()
                 ? Optional.of(new ReplicaVote(snapshot, stream, comparison).decide())
                 : Optional.empty();
+    }
+
+    /** Returns the damage of a stream in which some replicas keep acknowledged messages. */
+    public static Optional<ReplicaDamage> ofAcknowledgedMessages(ClusterSnapshot snapshot, StreamState stream) {
+        return ComparedReplicas.of(snapshot, stream)
+                .filter(comparison ->
+                        !comparison.serversWithAcknowledgedMessages().isEmpty())
+                .filter(comparison -> stream.findReplicaAheadOfLeader().isEmpty())
+                .map(comparison -> new ReplicaVote(snapshot, stream, comparison).decide());
     }
 
     /** Returns the damage of a stream whose leader lacks the last messages of a follower. */

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Restarts.</b> A server skips deletions when it stops, and finds files missing when it starts. One that has run
  *       since before the oldest message has done neither.
  *   <li><b>Majority.</b> Replicas that can have been incomplete from their creation do not vote for an absence.
+ *   <li><b>Consumers.</b> Acknowledgements and purges move the consumers of an interest stream, so a replica that starts
+ *       beyond all of them has lost its first messages.
  *   <li><b>Leader.</b> What clients read stays as it is.
  * </ol>
  */
@@ -61,6 +63,7 @@ final class ReplicaVote {
         List<Side> sides = findSides();
         sides.sort(Comparator.comparing((Side side) -> isSuspect(side, sides))
                 .thenComparing(this::countVotes, Comparator.reverseOrder())
+                .thenComparing(this::lacksUndelivered)
                 .thenComparing(side -> !side.has(stream.live().leader()))
                 .thenComparing(this::countMessages, Comparator.reverseOrder()));
         if (sides.isEmpty()) {
@@ -152,6 +155,10 @@ final class ReplicaVote {
         if (rivals.stream().allMatch(side -> countVotes(side) < countVotes(winner))) {
             return winner.servers().size() > 1 ? Basis.MAJORITY : Basis.ORIGINAL;
         }
+        if (!lacksUndelivered(winner)
+                && rivals.stream().allMatch(side -> countVotes(side) < countVotes(winner) || lacksUndelivered(side))) {
+            return Basis.CONSUMERS;
+        }
         return winner.has(stream.live().leader()) ? Basis.LEADER : Basis.SIZE;
     }
 
@@ -194,6 +201,30 @@ final class ReplicaVote {
     /** The disputed messages may then be unconsumed, because those below all ack floors are no dispute. */
     private boolean hasInterest() {
         return stream.config().hasInterestRetention() && !stream.consumers().isEmpty();
+    }
+
+    /**
+     * Returns whether a side starts beyond all consumers, and lacks more messages than they can have acknowledged. A server
+     * that has missed a purge has not moved its replicas of the consumers either, so what it reports of them is no evidence.
+     */
+    private boolean lacksUndelivered(Side side) {
+        boolean arePositionsKnown = stream.consumers().stream()
+                .map(ConsumerState::live)
+                .allMatch(position ->
+                        position != null && !side.position().holders().contains(position.leader()));
+        if (!hasInterest() || !arePositionsKnown) {
+            return false;
+        }
+        long delivered = stream.consumers().stream()
+                .flatMap(consumer -> Stream.ofNullable(consumer.live()))
+                .mapToLong(position -> Math.max(position.ackFloor(), position.delivered()))
+                .max()
+                .orElseThrow();
+        Replica own = stream.replicaOn(side.servers().get(0)).orElseThrow();
+        return side.position().holders().stream()
+                .flatMap(server -> stream.replicaOn(server).stream())
+                .anyMatch(holder -> own.startSequence() > Math.max(delivered + 1, holder.startSequence())
+                        && holder.messages() - own.messages() > Math.max(0, delivered + 1 - holder.startSequence()));
     }
 
     private boolean mayHaveRestarted(ServerName server) {

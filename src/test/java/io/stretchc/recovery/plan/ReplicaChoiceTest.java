@@ -157,32 +157,45 @@ final class ReplicaChoiceTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneDamagedReplicaNeverDecides(Kind kind) {
+    void oneDamagedReplicaIsAlwaysRepaired(Kind kind) {
         List<Case> cases = allCases(kind).stream()
                 .filter(drawn ->
                         drawn.faults().stream().filter(Fault.NONE::equals).count() == 2)
                 .filter(drawn -> drawn.faults().stream().anyMatch(fault -> fault.isDamage() && !fault.lags()))
-                .filter(drawn -> !isLeftToOtherEvidence(drawn))
                 .toList();
 
         assertThat(cases)
                 .hasSizeGreaterThan(12)
-                .allSatisfy(drawn -> assertThat(planRepair(drawn).map(plan -> keptBy(plan)))
+                .allSatisfy(drawn -> assertThat(planRepair(drawn))
                         .as("%s", drawn)
-                        .hasValueSatisfying(
-                                kept -> assertThat(kept).allMatch(server -> drawn.faultOf(server) == Fault.NONE)));
+                        .hasValueSatisfying(plan -> checkOneFault(drawn, plan)));
     }
 
     /**
-     * Messages below the ack floor need a purge, not a repair. Followers of an interest stream can both be new, so they do
-     * not outvote a leader that has more.
+     * Two new replicas of an interest stream can lack the same messages in the middle, and servers report that exactly as they
+     * do a leader that has missed their deletion. Clients then keep what they read, within a bound that needs approval.
      */
-    private static boolean isLeftToOtherEvidence(Case drawn) {
-        boolean isBelowAckFloor =
-                !drawn.kind().retention.equals("limits") && drawn.faults().contains(Fault.MISSED_PURGE);
-        boolean isInterestLeader =
-                drawn.kind() == Kind.INTEREST && drawn.faults().get(0) == Fault.MISSED_DELETION;
-        return isBelowAckFloor || isInterestLeader;
+    private static void checkOneFault(Case drawn, Plan plan) {
+        if (drawn.kind() == Kind.INTEREST && drawn.faults().get(0) == Fault.MISSED_DELETION) {
+            assertThat(keptBy(plan)).containsExactly(SERVERS.get(0));
+            assertThat(Objects.requireNonNull(plan.losses().get(0).choice()).restored())
+                    .isGreaterThanOrEqualTo(without(Fault.MISSED_DELETION.sequences(), ACKNOWLEDGED)
+                            .size());
+            assertThat(plan.needsApprovalById()).isTrue();
+        } else {
+            assertThat(keptBy(plan)).allMatch(server -> drawn.faultOf(server) == Fault.NONE);
+        }
+    }
+
+    @Test
+    void aLeaderThatStartsBeyondAllConsumersOfAnInterestStreamIsNotKept() {
+        for (Fault fault : List.of(Fault.LOST_FIRST_BLOCK, Fault.LOST_EVERYTHING)) {
+            Plan plan = planRepair(new Case(Kind.INTEREST, fault, fault, Fault.NONE))
+                    .orElseThrow();
+
+            assertThat(keptBy(plan)).containsExactly(SERVERS.get(2));
+            assertThat(plan.needsApprovalById()).isTrue();
+        }
     }
 
     @ParameterizedTest
@@ -289,7 +302,7 @@ final class ReplicaChoiceTest {
     }
 
     private static ClusterSnapshot observe(Case drawn) {
-        ClusterFixture world = ClusterFixture.healthy();
+        ClusterFixture world = ClusterFixture.healthy().withClock("emea_1", FIRST_MESSAGE.plusSeconds(600));
         ClusterFixture.Stream fixture = world.stream("foo");
         fixture.retention = drawn.kind().retention;
         fixture.more = drawn.kind().settings;

@@ -1,6 +1,8 @@
 package io.stretchc.cluster.status.checks;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.cluster.status.Invariant;
@@ -30,9 +32,18 @@ public final class InterestCleanup {
         return stream.config().hasInterestRetention()
                 && servers.stream()
                         .allMatch(server -> stream.replicaOn(server)
-                                .flatMap(replica -> findAgeOfFirstMessage(context, replica))
+                                .flatMap(replica -> findAgeOfFirstMessage(context.snapshot(), replica))
                                 .filter(age -> age.compareTo(LONGEST_WAIT) < 0)
                                 .isPresent());
+    }
+
+    /** Returns the damage of a stream with acknowledged messages that are old enough to have outlasted a cleanup. */
+    public static Optional<ReplicaDamage> findOverdue(ClusterSnapshot snapshot, StreamState stream) {
+        return ReplicaDamage.ofAcknowledgedMessages(snapshot, stream)
+                .filter(damage -> damage.damaged().stream()
+                        .flatMap(server -> stream.replicaOn(server).stream())
+                        .flatMap(replica -> findAgeOfFirstMessage(snapshot, replica).stream())
+                        .anyMatch(age -> age.compareTo(LONGEST_WAIT) >= 0));
     }
 
     /** Names the replicas that keep messages although all consumers have finished, even if no replica differs. */
@@ -44,7 +55,7 @@ public final class InterestCleanup {
             return;
         }
         List<ServerName> servers = stream.live().replicas().stream()
-                .filter(replica -> findAgeOfFirstMessage(context, replica)
+                .filter(replica -> findAgeOfFirstMessage(context.snapshot(), replica)
                         .filter(age -> age.compareTo(USUAL_REMOVAL_TIME) > 0)
                         .isPresent())
                 .map(Replica::server)
@@ -62,10 +73,10 @@ public final class InterestCleanup {
                 servers);
     }
 
-    private static Optional<Duration> findAgeOfFirstMessage(CheckContext context, Replica replica) {
+    private static Optional<Duration> findAgeOfFirstMessage(ClusterSnapshot snapshot, Replica replica) {
         Instant stored = replica.firstTime();
         return stored == null
                 ? Optional.empty()
-                : context.snapshot().latestServerTime().map(now -> Duration.between(stored, now));
+                : snapshot.latestServerTime().map(now -> Duration.between(stored, now));
     }
 }

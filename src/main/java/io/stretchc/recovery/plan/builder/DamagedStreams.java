@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ReplicaDamage;
+import io.stretchc.cluster.status.checks.InterestCleanup;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
@@ -142,6 +143,8 @@ public final class DamagedStreams {
         return ReplicaDamage.find(context.snapshot(), stream.state())
                 .or(() -> ReplicaDamage.ofLeaderBehind(stream.state())
                         .filter(damage -> !(scenario instanceof Scenario.Refill)))
+                .or(() -> InterestCleanup.findOverdue(context.snapshot(), stream.state())
+                        .filter(damage -> scenario instanceof Scenario.Refill))
                 .filter(damage -> effectOn(stream) != ReplicaEffect.NONE);
     }
 

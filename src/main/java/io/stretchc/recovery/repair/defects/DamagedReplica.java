@@ -1,6 +1,7 @@
 package io.stretchc.recovery.repair.defects;
 
 import io.stretchc.cluster.snapshot.ReplicaDamage;
+import io.stretchc.cluster.status.checks.InterestCleanup;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -36,7 +37,20 @@ final class DamagedReplica extends Defect {
         var damaged = new LinkedHashMap<StreamAssessment, ReplicaDamage>();
         context.streams(stream -> !stream.isDegraded() && !stream.isMoving() && stream.leader() != null)
                 .forEach(stream -> ReplicaDamage.find(context.snapshot(), stream.state())
+                        .or(() -> findAcknowledgedSurplus(context, stream))
                         .ifPresent(damage -> damaged.put(stream, damage)));
         return damaged;
+    }
+
+    /**
+     * No client needs these messages, so they are no reason to empty a store or to refuse a plan. Where the stream cannot
+     * simply be rebuilt, {@code status} prints the purge that removes them.
+     */
+    private static Optional<ReplicaDamage> findAcknowledgedSurplus(PlanningContext context, StreamAssessment stream) {
+        boolean canBeRebuilt = context.hasCredentialsFor(stream.id())
+                && stream.state().config().isFileStorage()
+                && !context.snapshot().keepsCopiedWorkOnFollowers(stream.state());
+        return InterestCleanup.findOverdue(context.snapshot(), stream.state())
+                .filter(damage -> canBeRebuilt && !damage.completeServers().isEmpty());
     }
 }
