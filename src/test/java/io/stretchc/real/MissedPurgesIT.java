@@ -1,5 +1,6 @@
 package io.stretchc.real;
 
+import static io.stretchc.real.StreamCluster.assertRefused;
 import static io.stretchc.real.StreamCluster.assertSucceeds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,15 +41,8 @@ final class MissedPurgesIT {
 
     @Test
     void aLeaderThatMissedPurgesIsSavedAndRebuilt() throws Exception {
-        try (var cluster = startCluster();
-                TestClient client = cluster.connectTo("n1")) {
-            for (int restart = 0; restart < MAX_RESTARTS && !isVictimStale(cluster); restart++) {
-                fill(cluster, client);
-                stopWithPurgesPending(cluster, client);
-                cluster.start(VICTIM);
-                awaitAllApplied(cluster);
-            }
-            assertThat(isVictimStale(cluster)).isTrue();
+        try (var cluster = startCluster("deny_delete: true")) {
+            makeVictimStale(cluster);
             cluster.makeLeader(STREAM, VICTIM);
 
             assertSucceeds(cluster.plan());
@@ -64,7 +58,7 @@ final class MissedPurgesIT {
 
     @Test
     void aRestartByApplyLosesNoPurge() throws Exception {
-        try (var cluster = startCluster();
+        try (var cluster = startCluster("deny_delete: true");
                 TestClient client = cluster.connectTo("n1")) {
             cluster.declareStopsByTest();
             Path stopping = home.resolve(VICTIM + ".stopping");
@@ -89,10 +83,72 @@ final class MissedPurgesIT {
         }
     }
 
-    private FaultyCluster startCluster() throws IOException {
+    @Test
+    void aResumedRunHealsTheServerThatTheInterruptedOneRestarted() throws Exception {
+        try (var cluster = startCluster("deny_delete: false")) {
+            interruptRestartThatMissesPurges(cluster);
+
+            assertSucceeds(cluster.applyLastPlan());
+
+            assertOnlyKeptMessagesAreReadable(cluster);
+        }
+    }
+
+    @Test
+    void aRunWithoutCredentialsStopsAtTheStaleServer() throws Exception {
+        try (var cluster = startCluster("deny_delete: false")) {
+            cluster.withholdAccountCredentials();
+            interruptRestartThatMissesPurges(cluster);
+            assertThat(cluster.lastPlan().warnings()).anyMatch(warning -> warning.contains("cannot repeat"));
+
+            CommandRun resumed = cluster.applyLastPlan();
+
+            assertThat(resumed.code()).as("%s", resumed).isNotZero();
+            assertThat(resumed.err().replaceAll("\\s+", " "))
+                    .contains("could read deleted messages", "Create a new plan");
+            assertRefused(cluster.plan("--restart", "--target", "n1"), "Repair the stream first");
+            assertSucceeds(cluster.plan());
+        }
+    }
+
+    /** Kills an {@code apply} while it stops the victim, which is stale and running afterwards. */
+    private void interruptRestartThatMissesPurges(FaultyCluster cluster) throws Exception {
+        cluster.declareStopsByTest();
+        Path stopping = home.resolve(VICTIM + ".stopping");
+        assertSucceeds(cluster.plan("--restart", "--target", VICTIM));
+        var apply = new FutureTask<>(cluster::applyLastPlan);
+        new Thread(apply).start();
+        await().until(() -> Files.exists(stopping) || apply.isDone());
+        ProcessHandle.current()
+                .children()
+                .filter(child -> child.info()
+                        .commandLine()
+                        .orElse("")
+                        .contains(cluster.lastPlanFile().toString()))
+                .forEach(ProcessHandle::destroyForcibly);
+        assertThat(apply.get().code()).isNotZero();
+        Files.delete(stopping);
+        // The resumed run must not stop the server again.
+        Files.writeString(home.resolve("stop.sh"), "exit 1\n");
+        makeVictimStale(cluster);
+    }
+
+    private static void makeVictimStale(FaultyCluster cluster) throws Exception {
+        try (TestClient client = cluster.connectTo("n1")) {
+            for (int restart = 0; restart < MAX_RESTARTS && !isVictimStale(cluster); restart++) {
+                fill(cluster, client);
+                stopWithPurgesPending(cluster, client);
+                cluster.start(VICTIM);
+                awaitAllApplied(cluster);
+            }
+        }
+        assertThat(isVictimStale(cluster)).isTrue();
+    }
+
+    private FaultyCluster startCluster(String setting) throws IOException {
         var cluster = new FaultyCluster(new Shape("2.15.4", 3, FIRST_PORT), home);
-        cluster.declare("{ name: FILES, account: APP, subjects: [\"files.>\"], replicas: 3, deny_delete: true }");
-        cluster.createStream(STREAM, "subjects: [files.>], num_replicas: 3, deny_delete: true");
+        cluster.declare("{ name: FILES, account: APP, subjects: [\"files.>\"], replicas: 3, " + setting + " }");
+        cluster.createStream(STREAM, "subjects: [files.>], num_replicas: 3, " + setting);
         // With a message before them, the purged ones are gaps, as in a bucket.
         assertThat(cluster.publish("files.kept", 10)).isTrue();
         return cluster;

@@ -18,6 +18,7 @@ public sealed interface ClientDeletion {
      */
     record Purge(String filter, long firstKept) implements ClientDeletion {
         public static final String ALL_SUBJECTS = ">";
+        public static final Purge EVERYTHING = new Purge(ALL_SUBJECTS, Long.MAX_VALUE);
 
         /** A consumer moves to the next message on the purged subjects if any one of its filters is among them (up to 2.12). */
         @Override
@@ -35,4 +36,9 @@ public sealed interface ClientDeletion {
      * @param erases whether its content is overwritten
      */
     record Single(long sequence, boolean erases) implements ClientDeletion {}
+
+    /** Stands for requests that were not overheard. Only the sequences that the leader lacks show what they removed. */
+    enum Unheard implements ClientDeletion {
+        ANY
+    }
 }

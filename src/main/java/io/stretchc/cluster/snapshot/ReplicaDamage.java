@@ -122,6 +122,17 @@ public record ReplicaDamage(
                 .toList();
     }
 
+    /**
+     * Returns whether a restart of these servers could make a damaged replica the leader, or hide which one is damaged. Only
+     * a replica that merely lacks messages can restart, and only while no other is stale.
+     */
+    public boolean forbidsRestartOf(List<ServerName> servers) {
+        return servers.stream()
+                .filter(stream::hasMember)
+                .anyMatch(
+                        server -> !staleServers().isEmpty() || !lackingServers().contains(server));
+    }
+
     /** Says how the replicas differ and what each has, in a sentence. */
     public String describe() {
         List<ServerName> lacking = lackingServers();

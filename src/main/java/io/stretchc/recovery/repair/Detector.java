@@ -30,6 +30,24 @@ public interface Detector {
         return false;
     }
 
+    /** Returns whether the step must not make its call yet, by the snapshot that {@link #detect} has seen last. */
+    default boolean delaysCall() {
+        return false;
+    }
+
+    /** Returns whether the step must also wait for a detector that is settling while the guard withholds its remedy. */
+    default boolean outlastsWithholding() {
+        return false;
+    }
+
+    /**
+     * Returns the impact, the cause and the way out if the latest snapshots show damage that no remedy removes, and that later
+     * steps would spread. The run then stops.
+     */
+    default Optional<String> explainDeadEnd() {
+        return Optional.empty();
+    }
+
     /** Returns whether a repair has given the stream other peers or replicas for a while. */
     default boolean isReshaping(StreamId stream, ClusterSnapshot snapshot) {
         return false;
@@ -37,6 +55,9 @@ public interface Detector {
 
     /** Is invoked just before the call of a remedy or a completion. */
     default void beforeRemedy(Repair remedy) {}
+
+    /** Is invoked instead of {@link #detect} until the effect of the latest remedy can show. */
+    default void duringRemedy() {}
 
     /** Is invoked when the servers have accepted all actions of the latest remedy. */
     default void afterSuccess() {}

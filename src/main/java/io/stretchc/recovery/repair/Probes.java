@@ -30,6 +30,15 @@ public interface Probes {
     /** Returns the purges and deletions that clients have requested since the first restart of this run, in their order. */
     Map<StreamId, List<ClientDeletion>> clientDeletions();
 
+    /**
+     * Returns the first of the {@link #clientDeletions}, which are so old that every current replica has applied them. Their
+     * age is known only from earlier invocations.
+     */
+    Map<StreamId, List<ClientDeletion>> appliedClientDeletions();
+
+    /** Returns whether no request can have gone unheard since the latest restart began. */
+    boolean overhearsClients();
+
     /** Returns whether the meta leader has so many changes to apply that a further one would be overtaken. */
     boolean hasMetaBacklog(ClusterSnapshot snapshot);
 

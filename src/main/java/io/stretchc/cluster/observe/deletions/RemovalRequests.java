@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.served.AssetId;
 import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.served.ClientDeletion.Purge;
+import io.stretchc.cluster.served.ClientDeletion.Unheard;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.platform.json.JsonText;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class RemovalRequests {
         }
     }
 
-    /** Bounds the memory. A replica that misses a later request fails the verification instead. */
+    /** Bounds the memory. Later requests are {@link Unheard}. */
     private static final int MAX_DELETIONS = 200_000;
 
     private final Map<AssetId, List<ClientDeletion>> deletions = new HashMap<>();
@@ -77,9 +78,12 @@ public final class RemovalRequests {
 
     private void addDeletion(AssetId stream, ClientDeletion deletion) {
         reduced.add(stream);
+        List<ClientDeletion> earlier = deletions.computeIfAbsent(stream, id -> new ArrayList<>());
         if (deletionCount < MAX_DELETIONS) {
             deletionCount++;
-            deletions.computeIfAbsent(stream, id -> new ArrayList<>()).add(deletion);
+            earlier.add(deletion);
+        } else if (earlier.isEmpty() || !earlier.get(earlier.size() - 1).equals(Unheard.ANY)) {
+            earlier.add(Unheard.ANY);
         }
     }
 

@@ -9,6 +9,8 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ReplicaEffect;
 import io.stretchc.recovery.steps.Step;
@@ -39,8 +41,13 @@ public final class DamagedStreams {
         actions = steps.stream().map(Step::action).toList();
     }
 
+    /** Returns whether a plan goes ahead although replicas differ. */
+    public static boolean areTolerated(Scenario scenario) {
+        return scenario instanceof Scenario.Refill || scenario.lost() != null;
+    }
+
     List<Refusal> findRefusals() {
-        if (scenario instanceof Scenario.Refill || scenario.lost() != null) {
+        if (areTolerated(scenario)) {
             return List.of();
         }
         return context.streams(stream -> !stream.isDegraded())
@@ -66,7 +73,9 @@ public final class DamagedStreams {
 
     private Optional<Refusal> refuseForDamage(StreamAssessment stream) {
         return ReplicaDamage.find(context.snapshot(), stream.state())
-                .filter(damage -> effectOn(stream) != ReplicaEffect.NONE || mayGetDamagedLeader(stream, damage))
+                .filter(damage -> effectOn(stream) != ReplicaEffect.NONE
+                        || mayGetDamagedLeader(stream, damage)
+                        || damage.forbidsRestartOf(findRestartedServers()))
                 .filter(damage -> !isRepairedByStoppingStandIns(damage))
                 .map(damage -> damage.completeServers().isEmpty()
                         ? refuseWithoutCompleteReplica(damage)
@@ -86,6 +95,12 @@ public final class DamagedStreams {
                 && damage.damaged().stream()
                         .allMatch(server -> context.isRunningStandIn(server)
                                 && actions.stream().anyMatch(action -> server.equals(action.stoppedServer())));
+    }
+
+    private List<ServerName> findRestartedServers() {
+        return actions.stream()
+                .flatMap(action -> action.restartedServers().stream())
+                .toList();
     }
 
     /** Clients read what the leader has. */
@@ -131,6 +146,23 @@ public final class DamagedStreams {
                 damage.describe(),
                 damage.explainChoice(),
                 damage.staleServers());
+    }
+
+    /** Says in advance where a restart can leave a stale replica that {@code apply} cannot heal. */
+    List<PlanWarning> findWarnings() {
+        List<ServerName> restarted = findRestartedServers();
+        List<String> accounts = context.snapshot().streams().stream()
+                .filter(stream ->
+                        stream.config().isFileStorage() && stream.members().size() > 1)
+                .filter(stream -> restarted.stream().anyMatch(stream::hasMember))
+                .filter(stream -> !context.hasCredentialsFor(StreamId.of(stream)))
+                .map(stream -> context.snapshot().accountName(stream.account()))
+                .distinct()
+                .sorted()
+                .toList();
+        return accounts.isEmpty() || scenario.lost() != null
+                ? List.of()
+                : List.of(new DataWarning.DeletionsNotRepeatable(accounts));
     }
 
     List<LossEntry> findLosses() {

@@ -110,7 +110,8 @@ final class PlanAssembler {
                 .map(Step::id)
                 .findFirst()
                 .orElse(null);
-        List<PlanWarning> warnings = Lists.concat(offlineStreams.findWarnings(), collectWarnings());
+        List<PlanWarning> warnings = Lists.concat(
+                Lists.concat(offlineStreams.findWarnings(), damagedStreams.findWarnings()), collectWarnings());
         offlineStreams
                 .findLosses(findings.losses().stream().map(LossEntry::id).collect(Collectors.toSet()))
                 .forEach(findings::addLoss);

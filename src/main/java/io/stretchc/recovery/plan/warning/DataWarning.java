@@ -215,6 +215,16 @@ public sealed interface DataWarning extends PlanWarning {
         }
     }
 
+    record DeletionsNotRepeatable(List<String> accounts) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                A server can miss purges and deletions when it stops, and `apply` cannot repeat those in %s without
+                credentials. Unless the replicas match after a restart, it stops there. To avoid that, pass the
+                credentials with `--account-context`.""", accounts);
+        }
+    }
+
     record RefillDiscardsWrites(List<StreamId> streams) implements DataWarning {
         @Override
         public String text() {

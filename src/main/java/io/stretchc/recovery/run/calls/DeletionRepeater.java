@@ -10,10 +10,13 @@ import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.served.ClientDeletion.Purge;
 import io.stretchc.cluster.served.ClientDeletion.Single;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.calls.JetStreamApi.Response;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /**
  * Sends the purges and deletions of clients again, each narrowed to what the leader has removed already. That changes
@@ -21,6 +24,11 @@ import java.util.List;
  */
 public record DeletionRepeater(JetStreamApi api, StreamId stream) {
     private static final Reply REPEATED = Reply.success("repeated");
+
+    /** Each gap takes a request, so a stream with more is left to a repair plan. */
+    private static final int MAX_GAPS = 20_000;
+
+    private static final int PARALLELISM = 32;
 
     public Reply repeat(List<ClientDeletion> deletions) throws QueryFault {
         // Whatever is published from now on has a higher sequence, and so is safe from every purge.
@@ -30,13 +38,55 @@ public record DeletionRepeater(JetStreamApi api, StreamId stream) {
         }
         JsonNode state = info.reply().tree().path("state");
         long end = state.path("last_seq").asLong() + 1;
-        for (ClientDeletion deletion : deletions) {
-            Reply reply = deletion instanceof Purge purge ? repeat(purge, end) : repeat((Single) deletion, end);
-            if (!reply.equals(REPEATED)) {
-                return reply;
+        return sendAll(deletions.stream()
+                .<Callable<Reply>>map(
+                        deletion -> () -> repeatAny(deletion, info.reply().tree(), end))
+                .toList());
+    }
+
+    /** Their order does not matter. One at a time, the requests to a distant leader would be slower than those of clients. */
+    private static Reply sendAll(List<Callable<Reply>> requests) throws QueryFault {
+        for (int from = 0; from < requests.size(); from += PARALLELISM) {
+            List<Reply> replies = Threads.runAll(
+                    "repeat",
+                    PARALLELISM,
+                    requests.subList(from, Math.min(requests.size(), from + PARALLELISM)),
+                    QueryFault.class,
+                    () -> QueryFault.lost("Interrupted while repeating deletions."));
+            Optional<Reply> failure =
+                    replies.stream().filter(reply -> !reply.equals(REPEATED)).findFirst();
+            if (failure.isPresent()) {
+                return failure.get();
             }
         }
         return REPEATED;
+    }
+
+    private Reply repeatAny(ClientDeletion deletion, JsonNode info, long end) throws QueryFault {
+        if (deletion instanceof Purge purge) {
+            return repeat(purge, end);
+        }
+        if (deletion instanceof Single single) {
+            return repeat(single, end);
+        }
+        Reply purged = repeat(Purge.EVERYTHING, end);
+        boolean canDeleteGaps = !info.at("/config/deny_delete").asBoolean()
+                && info.at("/state/num_deleted").asLong() <= MAX_GAPS;
+        return purged.equals(REPEATED) && canDeleteGaps ? deleteGaps() : purged;
+    }
+
+    /** The client may have asked to erase a message, so each is erased. */
+    private Reply deleteGaps() throws QueryFault {
+        Response info = request("INFO", newRequest().put("deleted_details", true));
+        if (!info.isSuccess()) {
+            return info.toReply();
+        }
+        return sendAll(info.reply()
+                .tree()
+                .at("/state/deleted")
+                .valueStream()
+                .<Callable<Reply>>map(sequence -> () -> delete(new Single(sequence.asLong(), /* erases= */ true)))
+                .toList());
     }
 
     private Reply repeat(Purge purge, long end) throws QueryFault {
@@ -65,6 +115,10 @@ public record DeletionRepeater(JetStreamApi api, StreamId stream) {
         if (!stored.hasError(ErrorCode.NO_MESSAGE_FOUND)) {
             return tolerateRejection(stored);
         }
+        return delete(deletion);
+    }
+
+    private Reply delete(Single deletion) throws QueryFault {
         return tolerateRejection(request(
                 "MSG.DELETE", newRequest().put("seq", deletion.sequence()).put("no_erase", !deletion.erases())));
     }

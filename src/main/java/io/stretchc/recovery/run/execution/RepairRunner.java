@@ -11,6 +11,7 @@ import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.ElapsedTimer;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.run.calls.RemedyCall;
 import io.stretchc.recovery.run.session.ApplySession;
 import io.stretchc.recovery.run.session.CallStatus;
@@ -73,7 +74,8 @@ final class RepairRunner {
         }
 
         boolean isWithheld() {
-            return !sinceWithheld.isEmpty()
+            return !detector.outlastsWithholding()
+                    && !sinceWithheld.isEmpty()
                     && sinceWithheld.keySet().containsAll(sinceDetected.keySet())
                     && sinceWithheld.values().stream().allMatch(time -> time.exceeds(WITHHOLDING_TIME));
         }
@@ -114,8 +116,13 @@ final class RepairRunner {
     }
 
     /** Returns whether a repair is in flight, or its effect cannot have shown in a snapshot yet. */
-    boolean isInFlightOrAwaitingEffect() {
+    private boolean isInFlightOrAwaitingEffect() {
         return latest != null && !latest.calls().isDue();
+    }
+
+    /** Returns whether the step may make its own call. */
+    boolean permitsCall() {
+        return !isInFlightOrAwaitingEffect() && watches.stream().noneMatch(watch -> watch.detector.delaysCall());
     }
 
     /** Returns whether a repair is in flight or half done. */
@@ -138,7 +145,8 @@ final class RepairRunner {
 
     /** Shows a snapshot to the detectors, and starts at most one call. */
     void startDueRepair(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
-        if (isInFlightOrAwaitingEffect()) {
+        if (latest != null && isInFlightOrAwaitingEffect()) {
+            latest.detector().duringRemedy();
             return;
         }
         for (Watch watch : watches) {
@@ -154,6 +162,18 @@ final class RepairRunner {
                     return;
                 }
             }
+            stopAtDeadEnd(watch);
+        }
+    }
+
+    private void stopAtDeadEnd(Watch watch) throws ApplyFailure {
+        Optional<String> explanation = watch.detector.explainDeadEnd();
+        if (explanation.isPresent()) {
+            throw ApplyFailure.stopped(
+                    Reason.REPLICA_DAMAGED,
+                    "step %s cannot complete\n\n%s",
+                    StepLabels.idAndTitle(watched.step()),
+                    explanation.get());
         }
     }
 

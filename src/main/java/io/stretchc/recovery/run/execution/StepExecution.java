@@ -355,7 +355,7 @@ public final class StepExecution {
 
     private boolean isReadyToCall(ClusterSnapshot snapshot) {
         return calls.isDue()
-                && !repairs.isInFlightOrAwaitingEffect()
+                && repairs.permitsCall()
                 && !session.callGuard.mayMeetFormerTags(step.action())
                 && (conditions.preconditionsHold(snapshot) || isPartlyRestored(snapshot));
     }

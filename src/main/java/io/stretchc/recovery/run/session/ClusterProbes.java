@@ -4,6 +4,7 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamList;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.served.ClientDeletion;
+import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
@@ -26,16 +27,24 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the probes of detectors from the cluster, and from the state of the run. */
 final class ClusterProbes implements Probes {
     private static final Duration LISTING_INTERVAL = Duration.ofSeconds(3);
+
+    /** A replica that counts as current applies a request within this time. */
+    private static final Duration APPLY_TIME = Duration.ofSeconds(5);
 
     private final ApplySession session;
     private final Map<StreamId, Listing> listings = new HashMap<>();
 
     /** The threads of the listings update it. */
     private final Set<StreamId> streamsWithUnreachableConsumers = ConcurrentHashMap.newKeySet();
+
+    private @Nullable ElapsedTimer sinceDeletionsSampled;
+    private Map<StreamId, List<ClientDeletion>> sampledDeletions = Map.of();
+    private Map<StreamId, List<ClientDeletion>> appliedDeletions = Map.of();
 
     private record Listing(CompletableFuture<Reply> reply, ElapsedTimer age) {}
 
@@ -84,6 +93,21 @@ final class ClusterProbes implements Probes {
                 .forEach(
                         (stream, requests) -> deletions.put(new StreamId(stream.account(), stream.stream()), requests));
         return deletions;
+    }
+
+    @Override
+    public Map<StreamId, List<ClientDeletion>> appliedClientDeletions() {
+        if (sinceDeletionsSampled == null || sinceDeletionsSampled.exceeds(APPLY_TIME)) {
+            appliedDeletions = sampledDeletions;
+            sampledDeletions = clientDeletions();
+            sinceDeletionsSampled = new ElapsedTimer(session.clock());
+        }
+        return appliedDeletions;
+    }
+
+    @Override
+    public boolean overhearsClients() {
+        return session.setup.cluster().removals().coverage() == Removals.Coverage.COMPLETE;
     }
 
     @Override

@@ -13,11 +13,12 @@ import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The leader has the sequences 1 on {@code a}, 7 on {@code b} and 9 on {@code c}, and its last sequence is 10. */
@@ -52,6 +53,14 @@ final class DeletionRepeaterTest {
                 .containsExactly("MSG.DELETE {\"seq\":5,\"no_erase\":false}");
     }
 
+    @Test
+    void unheardRequestsDeleteOnlyTheGapsOfTheLeader() throws QueryFault {
+        assertThat(repeat(ClientDeletion.Unheard.ANY))
+                .containsExactlyInAnyOrderElementsOf(Stream.of(2, 3, 4, 5, 6, 8, 10)
+                        .map(sequence -> "MSG.DELETE {\"seq\":" + sequence + ",\"no_erase\":false}")
+                        .toList());
+    }
+
     private static Single single(long sequence) {
         return new Single(sequence, /* erases= */ true);
     }
@@ -65,14 +74,14 @@ final class DeletionRepeaterTest {
     }
 
     private static final class Leader implements Cluster, ClusterQuery {
-        final List<String> removals = new ArrayList<>();
+        final List<String> removals = new CopyOnWriteArrayList<>();
 
         @Override
         public Reply ask(String subject, String payload, Duration deadline) {
             String operation = subject.substring("$JS.API.STREAM.".length(), subject.lastIndexOf('.'));
             return new Reply.Answer(
                     switch (operation) {
-                        case "INFO" -> "{\"state\":{\"last_seq\":10}}";
+                        case "INFO" -> "{\"state\":{\"last_seq\":10,\"deleted\":[2,3,4,5,6,8,10]}}";
                         case "MSG.GET" -> get(JsonText.parseOrMissing(payload));
                         default -> {
                             removals.add(operation + " " + payload);

@@ -21,6 +21,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -183,6 +184,37 @@ final class ReplicaGuardTest {
                 afterRestart(run, server -> server.withHealth(new ServerHealth(/* answered= */ true, List.of(error))));
 
         assertThatThrownBy(run::runToEnd).hasMessageContaining(error.text());
+        assertThat(run.cluster().completedRestarts).isEqualTo(1);
+    }
+
+    @Test
+    void noServerRestartsWhileADamagedReplicaCouldBecomeTheLeader() {
+        SimulatedRun run = SimulatedRun.of("upgrade", "2.12.15");
+        run.cluster().snapshotFilter = snapshot -> withGapOn(
+                snapshot,
+                (stream, server) -> !server.equals(stream.members().get(0).name()));
+
+        assertThatThrownBy(run::runToEnd).hasMessageContaining("could then read a damaged replica");
+        assertThat(run.cluster().completedRestarts).isZero();
+    }
+
+    @Test
+    void aSurplusThatDeletionsHideStopsTheRunAtThatServer() {
+        SimulatedRun run = SimulatedRun.of("upgrade", "2.12.15");
+        Set<String> processes = run.cluster().look().servers().stream()
+                .map(server -> server.live().id())
+                .collect(Collectors.toSet());
+        var messages = new AtomicLong(900_000);
+        run.cluster().snapshotFilter = snapshot -> {
+            long left = messages.addAndGet(-3);
+            return withDamageOn(snapshot, (stream, server) -> true, replica -> {
+                String process =
+                        snapshot.server(replica.server()).orElseThrow().live().id();
+                return new Replica(replica.server(), processes.contains(process) ? left : left + 1, 0, 1, 1_000_000);
+            });
+        };
+
+        assertThatThrownBy(run::runToEnd).hasMessageContaining("too busy to be compared");
         assertThat(run.cluster().completedRestarts).isEqualTo(1);
     }
 
