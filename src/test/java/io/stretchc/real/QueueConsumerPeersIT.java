@@ -7,7 +7,6 @@ import io.stretchc.recovery.plan.context.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,17 +40,12 @@ final class QueueConsumerPeersIT {
             }
             List<String> peers = listPeersFromLeader(cluster);
             assign(cluster, peers.subList(0, replicas - 1));
-            cluster.plan();
-
-            var applying = new FutureTask<CommandRun>(cluster::applyLastPlan);
-            new Thread(applying).start();
             if (fault == Fault.STRAY) {
-                await().until(() -> Journal.ofPlan(cluster.lastPlanFile())
-                        .values("begin", "step")
-                        .contains("await-APP-JOBS"));
                 assign(cluster, List.of(peers.get(0), peers.get(1), findServerWithoutReplica(cluster)));
             }
-            CommandRun applied = applying.get();
+            cluster.plan();
+
+            CommandRun applied = cluster.applyLastPlan();
 
             assertThat(applied.code()).as("%s", applied).isZero();
             assertThat(applied.err()).contains("a consumer has other peers than the stream");

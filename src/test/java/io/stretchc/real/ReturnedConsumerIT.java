@@ -41,6 +41,40 @@ final class ReturnedConsumerIT {
         }
     }
 
+    /** On this version, no Raft group shows that its consumer has come back. */
+    @Test
+    void theSystemAccountAloneHearsADeletion(@TempDir Path home) throws Exception {
+        try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.10.27", 4, 23700), home)) {
+            cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, placement: { tags: [left] }");
+            for (String consumer : List.of("returning", "gone", "idle")) {
+                cluster.createConsumer("ORDERS", consumer, "max_deliver: 5");
+            }
+            cluster.createStream("AUDIT", "subjects: [audit], num_replicas: 3, placement: { tags: [left] }");
+            cluster.api("STREAM.UPDATE.AUDIT", "name: AUDIT, subjects: [audit], num_replicas: 3");
+            cluster.withholdAccountCredentials();
+            CommandRun planned = cluster.plan("--rebalance");
+            assertThat(planned.code()).as("%s", planned).isZero();
+            Runnable proposal = prepareProposal(cluster, "returning");
+
+            var applying = new FutureTask<CommandRun>(cluster::applyLastPlan);
+            new Thread(applying).start();
+            await().pollInterval(Duration.ofMillis(5))
+                    .until(() -> applying.isDone()
+                            || !Journal.ofPlan(cluster.lastPlanFile())
+                                    .values("call", "step")
+                                    .isEmpty());
+            cluster.api("CONSUMER.DELETE.ORDERS.gone", "");
+            cluster.api("CONSUMER.DELETE.ORDERS.returning", "");
+            proposal.run();
+            CommandRun applied = applying.get();
+
+            assertThat(applied.code()).as("%s", applied).isEqualTo(3);
+            assertThat(unwrap(applied))
+                    .contains("A client requested its deletion", "nats consumer rm -f -- ORDERS returning")
+                    .doesNotContain("ORDERS gone", "ORDERS idle");
+        }
+    }
+
     private static void applyDeletesWhatItHasHeard(FaultyCluster cluster) throws Exception {
         CommandRun applied = moveWhileConsumerReturns(cluster, "right", "heard");
 
@@ -55,6 +89,7 @@ final class ReturnedConsumerIT {
 
         assertThat(resumed.code()).as("%s", resumed).isEqualTo(3);
         assertThat(unwrap(resumed)).contains("A client deleted it", "nats consumer rm -f -- ORDERS paused");
+        assertThat(unwrap(resumed)).contains("Not checked: whether a client deleted", "APP/ORDERS/unheard");
         cluster.api("CONSUMER.DELETE.ORDERS.paused", "");
     }
 

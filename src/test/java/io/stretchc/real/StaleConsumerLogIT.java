@@ -51,6 +51,41 @@ final class StaleConsumerLogIT {
         }
     }
 
+    @Test
+    void applyFailsForAWorkQueueThatItDoesNotAwaitAndItsAdviceWorks(@TempDir Path home) throws Exception {
+        try (var cluster = new FaultyCluster(SHAPE, home)) {
+            cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, retention: workqueue");
+            cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
+            for (int count = 0; count < ACKNOWLEDGED; count++) {
+                assertThat(cluster.publish("orders", 10)).isTrue();
+                cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));
+            }
+            assertThat(cluster.publish("orders", 10)).isTrue();
+            leaveStaleLogOnThirdServer(cluster);
+            cluster.declare("{ name: OTHER, account: APP, subjects: [other], replicas: 3 }");
+            cluster.plan();
+
+            CommandRun failed = cluster.applyLastPlan();
+
+            assertThat(failed.code()).as("%s", failed).isEqualTo(3);
+            assertThat((failed.out() + failed.err()).replaceAll("\\s+", " "))
+                    .contains("nats stream cluster peer-remove -f ORDERS n3");
+
+            CommandRun removed = cluster.runAsOwner(
+                    NatsCli.find().orElseThrow(), List.of("nats stream cluster peer-remove -f ORDERS n3"));
+            await().untilAsserted(() ->
+                    assertThat(cluster.peersOf("ORDERS")).as("%s", removed).hasSize(2));
+            CommandRun planned = cluster.plan();
+            CommandRun repaired = cluster.applyLastPlan();
+
+            assertThat(repaired.code()).as("%s%n%s", planned, repaired).isZero();
+            assertThat(cluster.query("verify").code()).isZero();
+            assertThat(cluster.peersOf("ORDERS", "billing")).hasSize(3);
+            assertThat(cluster.awaitNext("ORDERS", "billing").metaData().streamSequence())
+                    .isEqualTo(ACKNOWLEDGED + 1);
+        }
+    }
+
     static void leaveStaleLogOnThirdServer(FaultyCluster cluster) throws IOException {
         await().untilAsserted(() -> assertThat(findFollowersBehind(cluster)).isEmpty());
         String group = groupOf(cluster).path("raft_group").asText();

@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -40,6 +41,23 @@ class StuckConsumersTest {
 
         assertThat(run.printedLines).anyMatch(line -> line.contains("writes come first"));
         assertThat(violationsOf(run)).isNotEmpty().allMatch(violation -> violation.contains("IV210"));
+    }
+
+    @Test
+    void aReplicaThatStaysBehindFailsTheVerificationOfAnyPlan() throws Exception {
+        var run = SimulatedRun.of("upgrade", "2.14.10");
+        run.runUntil(run.scenario()
+                .plan()
+                .steps()
+                .get(run.scenario().plan().steps().size() - 2)
+                .id()
+                .toString());
+        run.cluster().snapshotFilter =
+                snapshot -> StuckClusters.withFoo(snapshot, StuckConsumersTest::withLaggingConsumer);
+
+        run.runToEnd();
+
+        assertThat(violationsOf(run)).singleElement(STRING).contains("IV210", "behind its leader");
     }
 
     @Test

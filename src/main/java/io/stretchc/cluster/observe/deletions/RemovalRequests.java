@@ -62,9 +62,7 @@ public final class RemovalRequests {
     public synchronized void accept(Kind kind, String subject, String client, String payload) {
         List<String> tokens = List.of(subject.split("\\.", -1));
         String last = tokens.get(tokens.size() - 1);
-        var info = JsonText.parseOrMissing(client);
-        // A request that another account has imported names the owner of the stream as its service.
-        String account = info.path("svc").asText(info.path("acc").asText());
+        String account = ClientHeader.accountOf(client);
         switch (kind) {
             case DELETE_STREAM -> deleted.add(AssetId.ofStream(account, last));
             case PURGE_STREAM -> addDeletion(AssetId.ofStream(account, last), parsePurge(payload));

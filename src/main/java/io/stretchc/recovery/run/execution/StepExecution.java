@@ -79,6 +79,7 @@ public final class StepExecution {
     private final RestartCheck restartCheck;
     private final OutcomeCheck outcomeCheck;
     private final UnconfirmedChecks unconfirmedChecks;
+    private final RemainingDefects remainingDefects;
     private final StepWatchdog watchdog;
     private final RepairRunner repairs;
     private final ElapsedTimer sinceViolationsChanged;
@@ -100,6 +101,7 @@ public final class StepExecution {
         this.restartCheck = new RestartCheck(step);
         this.outcomeCheck = new OutcomeCheck(session, step);
         this.unconfirmedChecks = new UnconfirmedChecks(session.setup.endCheck());
+        this.remainingDefects = new RemainingDefects(session);
         this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier, this::describeOtherObstacle);
         this.repairs = new RepairRunner(
                 session,
@@ -473,6 +475,7 @@ public final class StepExecution {
         if (current.isEmpty()) {
             current.addAll(new SilentLoadFailures(session).findViolations(snapshot));
             current.addAll(new ReturnedConsumers(session).findViolations(snapshot));
+            current.addAll(remainingDefects.findViolations(snapshot));
         }
         session.poller.recordActivity();
         session.dependentStreams
@@ -523,6 +526,7 @@ public final class StepExecution {
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         NewlyHaltedStreams.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.copies.describeWarnings(snapshot));
+        new ReturnedConsumers(session).describeUnchecked(snapshot).ifPresent(warnings::add);
         session.poller.recordActivity();
         warnings.addAll(recreated.describeEmpty(snapshot));
         warnings.addAll(session.abandonedStreams.saveConfigurations(snapshot));

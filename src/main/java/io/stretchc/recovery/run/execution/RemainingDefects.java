@@ -1,0 +1,41 @@
+package io.stretchc.recovery.run.execution;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ReplicaGroup;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.repair.Symptom;
+import io.stretchc.recovery.repair.defects.LastingSymptoms;
+import io.stretchc.recovery.run.session.ApplySession;
+import java.util.List;
+
+/** Fails the verification for the defects that {@code verify} would report, except in streams that the plan leaves to their owners. */
+final class RemainingDefects {
+    private final ApplySession session;
+    private final LastingSymptoms symptoms = new LastingSymptoms();
+
+    RemainingDefects(ApplySession session) {
+        this.session = session;
+    }
+
+    List<String> findViolations(ClusterSnapshot snapshot) {
+        try {
+            List<ReplicaGroup> undercounted =
+                    session.setup.cluster().findUndercountedGroups(ReplicaGroup.findGrown(snapshot), snapshot);
+            return symptoms.update(snapshot, undercounted).stream()
+                    .filter(symptom -> !session.plan().streamsLeftToOwners().containsKey(symptom.stream()))
+                    .map(RemainingDefects::describe)
+                    .toList();
+        } catch (QueryFault e) {
+            return List.of(
+                    "It is unknown whether all replicas count their peers. " + Messages.toOneLine(e.getMessage()));
+        }
+    }
+
+    private static String describe(Symptom symptom) {
+        String wayOut = symptom.remedy().isEmpty() ? "" : " `stretchc status` shows the commands that repair it.";
+        return symptom.invariant()
+                .describeViolation(
+                        "stream " + Messages.sanitize(symptom.stream().path()), symptom.text() + wayOut);
+    }
+}
