@@ -7,6 +7,8 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.repair.Defect;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.execution.PlanRepairs;
 import io.stretchc.recovery.run.execution.StepChain;
@@ -215,14 +217,21 @@ public final class Engine {
      * @param threads the executor on which calls are made; each running chain can occupy a thread for seconds
      */
     public Engine(Setup setup, Progress progress, Executor threads) {
+        this(setup, progress, threads, Defects.ALL);
+    }
+
+    /** Creates an engine that watches for these defects. */
+    Engine(Setup setup, Progress progress, Executor threads, List<Defect> defects) {
         this(
-                setup,
-                progress,
-                threads,
-                blocked -> false,
-                new ElapsedTimer(setup.clock()),
-                new CopyVerification(setup),
-                new HaltWatch(setup));
+                new ApplySession(
+                        setup,
+                        progress,
+                        threads,
+                        blocked -> false,
+                        new CopyVerification(setup),
+                        new HaltWatch(setup),
+                        defects),
+                new ElapsedTimer(setup.clock()));
     }
 
     /**
@@ -239,9 +248,13 @@ public final class Engine {
             ElapsedTimer sinceStart,
             CopyVerification copies,
             HaltWatch haltWatch) {
-        this.setup = setup;
+        this(new ApplySession(setup, progress, threads, hasSuccessor, copies, haltWatch, Defects.ALL), sinceStart);
+    }
+
+    private Engine(ApplySession session, ElapsedTimer sinceStart) {
+        this.setup = session.setup;
         this.sinceStart = sinceStart;
-        this.session = new ApplySession(setup, progress, threads, hasSuccessor, copies, haltWatch);
+        this.session = session;
         this.splitBrainGuard =
                 new SplitBrainGuard(setup.plan(), setup.topology().backbone());
         this.poller = session.poller;

@@ -137,6 +137,10 @@ class BlockedTenantMoveTest {
         return stream.with(stream.members(), stream.consumers(), new StreamState.Live(null, replicas));
     }
 
+    static SimulatedRun runWithOneBlockedMove() {
+        return new BlockedTenantMoveTest().blocking(1, Billing.ON_A_FORMER_PEER);
+    }
+
     private SimulatedRun blocking(int moves, Billing billing) {
         movesToBlock = moves;
         isBlocked = false;

@@ -5,11 +5,13 @@ import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.served.AssetId;
+import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerDeletion;
+import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
@@ -25,6 +27,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -84,6 +88,14 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** Describes another run that holds the lock; null if there is none. */
     @Nullable
     String otherRun;
+
+    /** The purges and deletions of clients that a run overhears. */
+    final Map<AssetId, List<ClientDeletion>> clientDeletions = new HashMap<>();
+
+    /** What the probes for miscounted peers find. */
+    UnaryOperator<ClusterSnapshot> enlargedGroups = UnaryOperator.identity();
+
+    Function<ClusterSnapshot, List<ReplicaGroup>> undercountedGroups = snapshot -> List.of();
 
     /** The step before whose first call the process is suspended for a while. */
     String suspendedBefore = "";
@@ -508,6 +520,21 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     @Override
     public Removals removals() {
-        return new Removals(Removals.Coverage.PARTIAL, Set.copyOf(deletedByClients), Set.of(), Set.of(), Map.of());
+        return new Removals(
+                Removals.Coverage.PARTIAL,
+                Set.copyOf(deletedByClients),
+                Set.of(),
+                Set.of(),
+                Map.copyOf(clientDeletions));
+    }
+
+    @Override
+    public ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) {
+        return enlargedGroups.apply(snapshot);
+    }
+
+    @Override
+    public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot) {
+        return undercountedGroups.apply(snapshot);
     }
 }

@@ -14,6 +14,8 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.repair.Defect;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.resume.ObservedProgress;
 import io.stretchc.recovery.steps.StepId;
@@ -43,6 +45,8 @@ public final class SimulatedRun {
     final List<String> waitMessages = new ArrayList<>();
 
     Recorder recorder;
+
+    List<Defect> defects = Defects.ALL;
 
     public SimulatedRun(PlannedScenario scenario) {
         this.scenario = scenario;
@@ -119,7 +123,7 @@ public final class SimulatedRun {
     }
 
     private Engine.End apply(@Nullable StepId last) throws ApplyFailure, RecorderFault {
-        return new Engine(setup(), Progress.of(cluster.journal), Runnable::run).run(last);
+        return new Engine(setup(), Progress.of(cluster.journal), Runnable::run, defects).run(last);
     }
 
     public Engine.Setup setup() {

@@ -46,13 +46,6 @@ public final class Defects {
 
     private Defects() {}
 
-    /** Returns the defects that the executor watches for on an occasion of a step. */
-    public static List<Defect> at(Defect.Occasion occasion, Plan plan, Step step) {
-        return ALL.stream()
-                .filter(defect -> defect.occasion() == occasion && defect.appliesTo(plan, step))
-                .toList();
-    }
-
     /** Returns the defects that a run of the plan can repair. */
     public static List<Defect> repairableBy(Plan plan) {
         return ALL.stream()

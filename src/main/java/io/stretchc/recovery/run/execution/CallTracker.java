@@ -14,6 +14,7 @@ import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.run.session.ApplySession;
+import io.stretchc.recovery.run.session.CallGuard;
 import io.stretchc.recovery.run.session.CallStatus;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
@@ -126,7 +127,8 @@ final class CallTracker {
     }
 
     /** Checks the locks, journals a call unless it repeats the previous one, and makes it. */
-    void start(Call call) throws ApplyFailure, RecorderFault {
+    void start(Call call, CallGuard.Verdict verdict) throws ApplyFailure, RecorderFault {
+        verdict.requirePermission();
         session.poller.checkLock();
         long decidedNanos = session.clock().nanos();
         if (lastCall == null || !call.detail().equals(lastCall.detail())) {

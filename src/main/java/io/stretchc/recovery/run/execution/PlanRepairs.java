@@ -3,7 +3,6 @@ package io.stretchc.recovery.run.execution;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.repair.Defect;
-import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.ElapsedTimer;
@@ -35,7 +34,7 @@ public final class PlanRepairs {
         this.session = session;
         this.splitBrainGuard = splitBrainGuard;
         for (Step step : session.plan().steps()) {
-            for (Defect defect : Defects.at(Defect.Occasion.IN_BACKGROUND, session.plan(), step)) {
+            for (Defect defect : session.defectsAt(Defect.Occasion.IN_BACKGROUND, step)) {
                 inBackground.computeIfAbsent(
                         defect,
                         first -> new RepairRunner(session, WatchedStep.notRunning(session, step), List.of(first)));
@@ -55,7 +54,7 @@ public final class PlanRepairs {
     public void repairBeforeLaterSteps() throws ApplyFailure, RecorderFault {
         splitBrainGuard.check(session.poller.latest(), session.progress);
         for (Step step : session.plan().steps()) {
-            List<Defect> defects = Defects.at(Defect.Occasion.BEFORE_LATER_STEPS, session.plan(), step);
+            List<Defect> defects = session.defectsAt(Defect.Occasion.BEFORE_LATER_STEPS, step);
             if (!defects.isEmpty() && session.progress.isDone(step.id())) {
                 repair(WatchedStep.notRunning(session, step), defects);
             }

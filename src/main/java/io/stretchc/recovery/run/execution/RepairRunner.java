@@ -14,6 +14,7 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.run.calls.RemedyCall;
 import io.stretchc.recovery.run.session.ApplySession;
+import io.stretchc.recovery.run.session.CallGuard.Verdict;
 import io.stretchc.recovery.run.session.CallStatus;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
@@ -198,12 +199,13 @@ final class RepairRunner {
     }
 
     private void complete(Watch watch, Repair completion, ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
-        Optional<String> objection = findObjection(watch, completion, snapshot);
+        Verdict verdict = askGuard(watch, completion, snapshot);
+        Optional<String> objection = verdict.objection();
         if (objection.isEmpty()) {
             if (completions.add(completion.actions())) {
                 watched.watchdog().restartTimeout();
             }
-            start(watch, completion, snapshot);
+            start(watch, completion, verdict, snapshot);
         } else if (hasLasted(watch.sinceWithheld, completion, COMPLETION_TIMEOUT)) {
             throw ApplyFailure.stopped(
                     Reason.REPAIR_WITHHELD, """
@@ -217,13 +219,14 @@ final class RepairRunner {
 
     private boolean startUnlessWithheld(Watch watch, Repair remedy, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
-        Optional<String> objection = findObjection(watch, remedy, snapshot);
+        Verdict verdict = askGuard(watch, remedy, snapshot);
+        Optional<String> objection = verdict.objection();
         if (objection.isEmpty()) {
             noteOnce(
                     remedy,
                     "Repairing " + subjectOf(remedy) + ", because " + remedy.cause() + ". Remedy: "
                             + watch.defect.treatment() + ".");
-            return start(watch, remedy, snapshot);
+            return start(watch, remedy, verdict, snapshot);
         }
         if (hasLasted(watch.sinceWithheld, remedy, WITHHOLDING_TIME)) {
             noteOnce(
@@ -235,8 +238,7 @@ final class RepairRunner {
     }
 
     /** Stops a run that may make no repair, and otherwise asks the guard. */
-    private Optional<String> findObjection(Watch watch, Repair remedy, ClusterSnapshot snapshot)
-            throws ApplyFailure, RecorderFault {
+    private Verdict askGuard(Watch watch, Repair remedy, ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         if (ApprovalLimits.areExact(session.plan())) {
             throw ApplyFailure.stopped(
                     Reason.REPAIR_NOT_ALLOWED, """
@@ -246,11 +248,11 @@ final class RepairRunner {
 
                     Run this command again without `--exact` to make the repair and resume.""", subjectOf(remedy), remedy.cause(), watch.defect.treatment());
         }
-        Optional<String> objection =
-                session.callGuard.findObjection(remedy, stepOf(remedy), watched.watchdog(), snapshot);
-        objection.ifPresent(
-                reason -> LOG.debug("Step {}: {} withheld: {}", watched.step().id(), watch.defect, reason));
-        return objection;
+        Verdict verdict = session.callGuard.checkRepair(remedy, stepOf(remedy), watched.watchdog(), snapshot);
+        verdict.objection()
+                .ifPresent(reason ->
+                        LOG.debug("Step {}: {} withheld: {}", watched.step().id(), watch.defect, reason));
+        return verdict;
     }
 
     private String subjectOf(Repair remedy) {
@@ -268,7 +270,8 @@ final class RepairRunner {
     }
 
     /** Returns false if an action cannot be called in this snapshot. */
-    private boolean start(Watch watch, Repair remedy, ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
+    private boolean start(Watch watch, Repair remedy, Verdict verdict, ClusterSnapshot snapshot)
+            throws ApplyFailure, RecorderFault {
         watch.sinceWithheld.remove(subjectOf(remedy));
         Optional<Call> call = RemedyCall.of(remedy, session.actionCalls(snapshot));
         if (call.isEmpty()) {
@@ -284,7 +287,7 @@ final class RepairRunner {
                 remedy.actions().stream().anyMatch(action -> action.is(Trait.NEEDS_DRIVER)));
         CallTracker calls = watch.calls.computeIfAbsent(step.id(), id -> CallTracker.forRepair(session, step, origin));
         latest = new Attempt(watch.detector, calls);
-        calls.start(call.get());
+        calls.start(call.get(), verdict);
         return true;
     }
 }

@@ -9,7 +9,6 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
 import io.stretchc.recovery.repair.Defect;
-import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Call;
@@ -25,6 +24,7 @@ import io.stretchc.recovery.run.guard.RestartCheck;
 import io.stretchc.recovery.run.outcome.OutcomeCheck;
 import io.stretchc.recovery.run.outcome.SilentLoadFailures;
 import io.stretchc.recovery.run.session.ApplySession;
+import io.stretchc.recovery.run.session.CallGuard;
 import io.stretchc.recovery.run.session.CallStatus;
 import io.stretchc.recovery.run.session.ReloadVerifier;
 import io.stretchc.recovery.run.session.ReturnedConsumers;
@@ -106,7 +106,7 @@ public final class StepExecution {
         this.repairs = new RepairRunner(
                 session,
                 new WatchedStep(step, conditions, watchdog, calls::hasCalled),
-                Defects.at(Defect.Occasion.DURING_STEP, session.plan(), step));
+                session.defectsAt(Defect.Occasion.DURING_STEP, step));
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
         this.sinceSuccessorSearch = new ElapsedTimer(session.clock());
         this.hasSentBackup = session.progress.hasBegunSending(step.id());
@@ -158,7 +158,7 @@ public final class StepExecution {
             }
             switch (state) {
                 case WAITING, CALLING, AWAITING_RESULT -> pursueResult(snapshot, previous);
-                case CREATING_CONSUMERS -> createMissingConsumers();
+                case CREATING_CONSUMERS -> createMissingConsumers(snapshot);
                 case VERIFYING -> verifyInvariants(snapshot, previous);
                 case NEW, DONE, FAILED ->
                     throw new IllegalStateException("Step " + step.id() + " cannot advance in the state " + state);
@@ -214,7 +214,7 @@ public final class StepExecution {
         if (!needsCallOrReply() && isResultObserved(snapshot)) {
             restartCheck.confirmUsable(snapshot);
             if (restartCheck.describeUnhealthy(snapshot).isEmpty() && outcomeCheck.confirm(snapshot)) {
-                handleObservedResult();
+                handleObservedResult(snapshot);
             } else {
                 outcomeCheck.stopIfHarmed(snapshot);
                 watchdog.check(snapshot, callStatus());
@@ -234,7 +234,7 @@ public final class StepExecution {
             session.haltWatch.stopIfHalted(step, snapshot);
             repairs.startDueRepair(snapshot);
         }
-        if (isReadyToCall(snapshot) && passesGuard(snapshot)) {
+        if (isReadyToCall(snapshot)) {
             call(snapshot);
         }
         session.deletedStreams.detect(conditions.awaited(snapshot, callStatus()), snapshot);
@@ -300,10 +300,10 @@ public final class StepExecution {
                 && !repairs.hasUnfinishedRepair(snapshot);
     }
 
-    private void handleObservedResult() throws ApplyFailure, RecorderFault {
+    private void handleObservedResult(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         if (findConsumerCreation().isPresent()) {
             transitionTo(ExecutionState.CREATING_CONSUMERS);
-            createMissingConsumers();
+            createMissingConsumers(snapshot);
             return;
         }
         Optional<String> difference = reloadVerifier.describeRemainingDifference();
@@ -363,6 +363,10 @@ public final class StepExecution {
     }
 
     private void call(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
+        Optional<CallGuard.Verdict> permission = askGuard(calls.hasCalled(), snapshot);
+        if (permission.isEmpty()) {
+            return;
+        }
         ActionCalls actionCalls = session.actionCalls(snapshot, this::recordSending);
         Optional<Call> call = step.action().accept(actionCalls);
         boolean hasItsEvidence = !conditions.hasPostconditions() && calls.hasSucceeded();
@@ -375,7 +379,7 @@ public final class StepExecution {
             repairs.restartDelays();
             restartCheck.recordProcesses(snapshot);
             session.formerPeers.record(step.action(), snapshot);
-            calls.start(call.get());
+            calls.start(call.get(), permission.get());
         }
     }
 
@@ -421,14 +425,15 @@ public final class StepExecution {
         return session.callGuard.describeUncomparedReplicas(step, snapshot);
     }
 
-    private boolean passesGuard(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
+    /** Returns the verdict if it permits a call now. */
+    private Optional<CallGuard.Verdict> askGuard(boolean isRetry, ClusterSnapshot snapshot)
+            throws ApplyFailure, RecorderFault {
         try {
-            return session.callGuard
-                    .check(step, calls.hasCalled(), watchdog, snapshot)
-                    .isEmpty();
+            return Optional.of(session.callGuard.check(step, isRetry, watchdog, snapshot))
+                    .filter(verdict -> verdict.objection().isEmpty());
         } catch (QueryFault e) {
             calls.recordObstacle(e);
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -442,7 +447,7 @@ public final class StepExecution {
     /**
      * Runs in the state CREATING_CONSUMERS. It is a separate call, so that it also follows an earlier run's restore.
      */
-    private void createMissingConsumers() throws ApplyFailure, RecorderFault {
+    private void createMissingConsumers(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         if (consumerCreationCalls.hasSucceeded()) {
             session.note(step, consumerCreationCalls.lastReply());
             finish(howResultCameAbout());
@@ -455,7 +460,12 @@ public final class StepExecution {
 
                     Fix the cause, then run this command again to create the missing consumers.""", StepLabels.idAndTitle(step), consumerCreationCalls.lastReply());
         } else if (consumerCreationCalls.isDue()) {
-            consumerCreationCalls.start(findConsumerCreation().orElseThrow());
+            Optional<CallGuard.Verdict> permission = askGuard(/* isRetry= */ true, snapshot);
+            if (permission.isPresent()) {
+                consumerCreationCalls.start(findConsumerCreation().orElseThrow(), permission.get());
+            } else {
+                watchdog.check(snapshot, callStatus());
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.ElapsedTimer;
@@ -25,6 +26,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -114,12 +116,17 @@ public final class ReplanningEngine {
         }
         List<String> resets =
                 ApprovalCheck.of(current, approved.topology()).describeUnnamedResets(successor.consumers());
+        var repairs = new ArrayList<>(Defects.summarize(successor));
+        repairs.removeAll(Defects.summarize(current));
         current = successor;
         successorsLeft--;
         approved.listener()
                 .say(successor.withAccountNames(Messages.format(
                         "Planned the rest again, because %s. Successor plan %s is within the approval, and has %s [step|steps].",
                         reason, Plan.shortId(encoded.id()), successor.steps().size())));
+        if (!repairs.isEmpty()) {
+            approved.listener().say("  Further possible repairs: " + String.join("; ", repairs) + ".");
+        }
         resets.forEach(warning -> approved.listener().say("  " + successor.withAccountNames(warning)));
     }
 

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Probes;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Clock;
@@ -60,6 +61,7 @@ public final class ApplySession {
     public final Engine.Setup setup;
     public final Progress progress;
     private final Executor threads;
+    private final List<Defect> defects;
     /** One sentence for each invariant that is still violated at the end of the plan. */
     public final List<String> brokenInvariants = new ArrayList<>();
 
@@ -107,7 +109,9 @@ public final class ApplySession {
             Executor threads,
             Predicate<Step> hasSuccessor,
             CopyVerification copies,
-            HaltWatch haltWatch) {
+            HaltWatch haltWatch,
+            List<Defect> defects) {
+        this.defects = defects;
         this.copies = copies;
         this.hasSuccessor = hasSuccessor;
         this.setup = setup;
@@ -143,6 +147,13 @@ public final class ApplySession {
 
     public Plan plan() {
         return setup.plan();
+    }
+
+    /** Returns the defects to watch for on an occasion of a step. */
+    public List<Defect> defectsAt(Defect.Occasion occasion, Step step) {
+        return defects.stream()
+                .filter(defect -> defect.occasion() == occasion && defect.appliesTo(plan(), step))
+                .toList();
     }
 
     public Clock clock() {

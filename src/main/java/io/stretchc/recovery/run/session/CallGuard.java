@@ -45,14 +45,14 @@ public record CallGuard(ApplySession session) {
     /**
      * Checks a call whose preconditions hold.
      *
-     * @param isRetry whether the step has made its call before in this run
-     * @return what is not known yet, as a clause; empty if the call may be made
+     * @param isRetry whether the step has made its call before in this run, or this call only completes its result
+     * @return an objection if something is not known yet
      * @throws ApplyFailure if the call must not be made
      */
-    public Optional<String> check(Step step, boolean isRetry, StepWatchdog watchdog, ClusterSnapshot snapshot)
+    public Verdict check(Step step, boolean isRetry, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws ApplyFailure, QueryFault, RecorderFault {
         Optional<String> undecided = isRetry ? Optional.empty() : checkReplicas(session.replicaGuard, step, snapshot);
-        return undecided.isPresent() ? undecided : checkLimits(step, isRetry, watchdog, snapshot);
+        return new Verdict(undecided.isPresent() ? undecided : checkLimits(step, isRetry, watchdog, snapshot));
     }
 
     private static Optional<String> checkReplicas(ReplicaGuard guard, Step step, ClusterSnapshot snapshot)
@@ -133,22 +133,19 @@ public record CallGuard(ApplySession session) {
         return session.tagPropagation.isUnderWay() && !action.is(Trait.NEEDS_DRIVER);
     }
 
-    /**
-     * Checks each action of a remedy as if it were a step of the plan, and then simulates them.
-     *
-     * @return why the remedy must not run now, as a clause; empty if it may
-     */
-    public Optional<String> findObjection(Repair remedy, Step stalled, StepWatchdog watchdog, ClusterSnapshot snapshot)
+    /** Checks each action of a remedy as if it were a step of the plan, and then simulates them. */
+    public Verdict checkRepair(Repair remedy, Step stalled, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws RecorderFault {
         for (Step repair : remedy.steps(stalled)) {
             Optional<String> objection = findObjection(repair, stalled, watchdog, snapshot);
             if (objection.isPresent()) {
-                return objection;
+                return new Verdict(objection);
             }
         }
-        return RepairCheck.simulate(session.plan(), session.setup.topology(), snapshot, remedy.simulatedSteps(stalled))
-                .violation()
-                .map(violation -> "in a simulation, " + violation.sentence());
+        return new Verdict(
+                RepairCheck.simulate(session.plan(), session.setup.topology(), snapshot, remedy.simulatedSteps(stalled))
+                        .violation()
+                        .map(violation -> "in a simulation, " + violation.sentence()));
     }
 
     private Optional<String> findObjection(Step repair, Step stalled, StepWatchdog watchdog, ClusterSnapshot snapshot)

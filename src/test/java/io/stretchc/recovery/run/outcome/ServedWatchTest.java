@@ -27,7 +27,13 @@ class ServedWatchTest {
     private final SimulatedRun run = SimulatedRun.of("upgrade", "2.12.15");
     private final Engine.Setup setup = run.setup();
     private final ApplySession session = new ApplySession(
-            setup, new Progress(), Runnable::run, blocked -> false, new CopyVerification(setup), new HaltWatch(setup));
+            setup,
+            new Progress(),
+            Runnable::run,
+            blocked -> false,
+            new CopyVerification(setup),
+            new HaltWatch(setup),
+            List.of());
     private final ServedWatch watch = new ServedWatch(session, Served.nothing(SERVER), ServedWatch.Origin.THIS_RUN);
 
     @BeforeEach

@@ -315,7 +315,8 @@ class ReplanningEngineTest {
                 Runnable::run,
                 blocked -> false,
                 new CopyVerification(setup),
-                new HaltWatch(setup));
+                new HaltWatch(setup),
+                List.of());
 
         assertThat(session.permanentlyLostServers()).hasSize(lostServers);
     }
