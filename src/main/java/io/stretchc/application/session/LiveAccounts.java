@@ -30,9 +30,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The connections to the accounts of a cluster. They are opened on first use or in advance, and kept until closed. */
 public final class LiveAccounts implements Accounts, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LiveAccounts.class);
     private static final int MAX_CONCURRENT_CONNECTS = 8;
 
     private final ClusterConnectionSettings credentials;
@@ -128,14 +131,23 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     }
 
     /** Shows the watches which consumers exist. The system account watches the accounts without credentials. */
-    public synchronized void identifyConsumers(ClusterSnapshot snapshot) throws QueryFault {
+    public synchronized void identifyConsumers(ClusterSnapshot snapshot) {
         otherDeletions.observe(snapshot);
         if (otherDeletions.hasAccounts() && (otherDeletionsWatch == null || otherDeletionsWatch.isClosed())) {
-            otherDeletionsWatch = JnatsQuery.connectToSystemAccount(credentials, greetings(credentials.system()));
-            otherDeletionsWatch.watch(otherDeletions);
+            watchOtherDeletions();
         }
         for (StreamState stream : snapshot.streams()) {
             Optional.ofNullable(deletions.get(stream.account())).ifPresent(watch -> watch.observe(stream));
+        }
+    }
+
+    /** A rejected connection must not stop a failover. The next snapshot tries again. */
+    private void watchOtherDeletions() {
+        try {
+            otherDeletionsWatch = JnatsQuery.connectToSystemAccount(credentials, greetings(credentials.system()));
+            otherDeletionsWatch.watch(otherDeletions);
+        } catch (QueryFault e) {
+            LOG.debug("Deletions in the accounts without credentials are not watched: {}", e.reason());
         }
     }
 
