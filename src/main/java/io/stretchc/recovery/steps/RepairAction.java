@@ -121,6 +121,11 @@ public non-sealed interface RepairAction extends StreamAction {
 
     /** Returns a moving stream to its former peers ({@code ACCOUNT.STREAM.CANCEL_MOVE}). */
     record CancelMove(StreamId stream) implements RepairAction {
+        /** Returns the subject of the request. */
+        public String subject() {
+            return "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + stream.account() + "." + stream.name();
+        }
+
         @Override
         public String title() {
             return "Cancel the move of " + stream.title();

@@ -58,6 +58,7 @@ import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
 import io.stretchc.recovery.steps.StreamAction.CreateStream;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
@@ -79,6 +80,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -382,7 +384,10 @@ public record ActionCalls(
                 .flatMap(state -> chooseSource(state, action.sources()))
                 .map(action::payload)
                 .map(payload -> new Call(action.subject() + " " + payload, REPLICA_MOVE_RETRY_INTERVAL, () -> {
-                    Response response = api().request(SYSTEM_ACCOUNT, action.subject(), payload);
+                    Optional<SingleReplicaMove> single = asSingleReplicaMove(action);
+                    Response response = single.isPresent()
+                            ? single.get().send(SYSTEM_ACCOUNT, action.subject(), payload)
+                            : api().request(SYSTEM_ACCOUNT, action.subject(), payload);
                     boolean mayBeMoving = response.isUnanswered()
                             || response.hasError(ErrorCode.STREAM_MOVE_IN_PROGRESS)
                             || response.hasError(ErrorCode.PEER_NOT_MEMBER);
@@ -427,17 +432,21 @@ public record ActionCalls(
     @Override
     public Optional<Call> moveStream(MoveStream action) {
         StreamId stream = action.stream();
-        return updater()
-                .update(
-                        stream,
-                        "placement " + Messages.quoteAll(action.tags())
-                                + action.destinationCluster()
-                                        .map(name -> " in cluster " + Messages.quote(name))
-                                        .orElse(""),
-                        config -> StreamRequest.withCluster(
-                                StreamRequest.withPlacement(config, action.tags(), recordsFormerPlacement(stream)),
-                                action.cluster()),
-                        response -> recordMoveResponse(stream, response));
+        String description = "placement " + Messages.quoteAll(action.tags())
+                + action.destinationCluster()
+                        .map(name -> " in cluster " + Messages.quote(name))
+                        .orElse("");
+        UnaryOperator<String> change = config -> StreamRequest.withCluster(
+                StreamRequest.withPlacement(config, action.tags(), recordsFormerPlacement(stream)), action.cluster());
+        Optional<SingleReplicaMove> single = asSingleReplicaMove(action);
+        return single.isPresent()
+                ? updater().update(single.get(), description, change)
+                : updater().update(stream, description, change, response -> recordMoveResponse(stream, response));
+    }
+
+    private Optional<SingleReplicaMove> asSingleReplicaMove(StreamAction move) {
+        return SingleReplicaMove.findHolder(move, snapshot, version)
+                .map(holder -> new SingleReplicaMove(api(), move.stream(), holder));
     }
 
     private void recordMoveResponse(StreamId stream, Response response) {

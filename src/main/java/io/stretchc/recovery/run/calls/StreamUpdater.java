@@ -59,6 +59,16 @@ public record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
         });
     }
 
+    /** Creates the update that moves a stream with one replica. */
+    Optional<Call> update(SingleReplicaMove move, String description, UnaryOperator<String> change) {
+        StreamId stream = move.stream();
+        return updateCall(
+                stream,
+                description,
+                config -> move.send(stream.account(), subject("UPDATE", stream), change.apply(config))
+                        .toReply());
+    }
+
     /** Creates the call of an edit step. It refuses if a setting has neither the plan's old value nor its new one. */
     Optional<Call> edit(EditStream action, StreamSpec declared) {
         return updateCall(action.stream(), String.join(" ", action.settings()), config -> {

@@ -20,6 +20,7 @@ import io.stretchc.recovery.run.RecreatedStreams;
 import io.stretchc.recovery.run.StalledMirrors;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.run.calls.ActionCalls;
+import io.stretchc.recovery.run.calls.SingleReplicaMove;
 import io.stretchc.recovery.run.guard.RestartCheck;
 import io.stretchc.recovery.run.outcome.OutcomeCheck;
 import io.stretchc.recovery.run.outcome.SilentLoadFailures;
@@ -86,6 +87,7 @@ public final class StepExecution {
     private final ElapsedTimer sinceSuccessorSearch;
     private ExecutionState state = ExecutionState.NEW;
     private List<String> violations = List.of();
+    private boolean movesSingleReplica;
     private int fewestViolations = Integer.MAX_VALUE;
 
     /** Whether this run or an earlier one has begun to send the step's backup. The thread of the call sets it. */
@@ -271,7 +273,17 @@ public final class StepExecution {
         Action action = step.action();
         boolean needsCall = action.is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
         boolean lacksReply = action.is(Trait.NEEDS_SUCCESSFUL_REPLY) && !calls.hasSucceeded();
-        return needsCall || lacksReply || mayStillBeRolledBack() || mayShowDeposedLeader() || isStillRestoring();
+        return needsCall
+                || lacksReply
+                || mayStillBeRolledBack()
+                || mayShowDeposedLeader()
+                || isStillRestoring()
+                || mayMoveBeCancelled();
+    }
+
+    /** Such a move shows before its call has decided whether to cancel it. */
+    private boolean mayMoveBeCancelled() {
+        return movesSingleReplica && calls.isNewerThanSnapshot();
     }
 
     /** A restored stream shows before its transfer has ended, and a later step may delete the backup. */
@@ -379,6 +391,9 @@ public final class StepExecution {
             repairs.restartDelays();
             restartCheck.recordProcesses(snapshot);
             session.formerPeers.record(step.action(), snapshot);
+            movesSingleReplica = SingleReplicaMove.findHolder(
+                            step.action(), snapshot, session.plan().version())
+                    .isPresent();
             calls.start(call.get(), permission.get());
         }
     }

@@ -98,7 +98,7 @@ record RepairCalls(ApplySession session, ClusterSnapshot snapshot)
     @Override
     public Optional<Call> cancelMove(CancelMove action) {
         StreamId stream = action.stream();
-        String subject = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + stream.account() + "." + stream.name();
+        String subject = action.subject();
         return Optional.of(new Call(subject, Duration.ZERO, () -> {
             session.streamsBlockedByMove.remove(stream);
             return api().request(JetStreamApi.SYSTEM_ACCOUNT, subject, "", CANCEL_MOVE_TIMEOUT)
