@@ -385,14 +385,17 @@ public record ActionCalls(
                 .map(action::payload)
                 .map(payload -> new Call(action.subject() + " " + payload, REPLICA_MOVE_RETRY_INTERVAL, () -> {
                     Optional<SingleReplicaMove> single = asSingleReplicaMove(action);
-                    Response response = single.isPresent()
-                            ? single.get().send(SYSTEM_ACCOUNT, action.subject(), payload)
-                            : api().request(SYSTEM_ACCOUNT, action.subject(), payload);
-                    boolean mayBeMoving = response.isUnanswered()
-                            || response.hasError(ErrorCode.STREAM_MOVE_IN_PROGRESS)
-                            || response.hasError(ErrorCode.PEER_NOT_MEMBER);
-                    return mayBeMoving ? response.toToleratedReply() : response.toReply();
+                    return single.isPresent()
+                            ? single.get().moveReplica(action.subject(), payload, ActionCalls::toMoveReply)
+                            : toMoveReply(api().request(SYSTEM_ACCOUNT, action.subject(), payload));
                 }));
+    }
+
+    private static Call.Reply toMoveReply(Response response) {
+        boolean mayBeMoving = response.isUnanswered()
+                || response.hasError(ErrorCode.STREAM_MOVE_IN_PROGRESS)
+                || response.hasError(ErrorCode.PEER_NOT_MEMBER);
+        return mayBeMoving ? response.toToleratedReply() : response.toReply();
     }
 
     /** Returns whether the meta leader may not know the destination yet, where its rejection would alter the stream. */
@@ -446,7 +449,10 @@ public record ActionCalls(
 
     private Optional<SingleReplicaMove> asSingleReplicaMove(StreamAction move) {
         return SingleReplicaMove.findHolder(move, snapshot, version)
-                .map(holder -> new SingleReplicaMove(api(), move.stream(), holder));
+                .flatMap(holder -> move.stream()
+                        .in(snapshot)
+                        .map(state -> new SingleReplicaMove(
+                                api(), move.stream(), holder, state.config().placementTags())));
     }
 
     private void recordMoveResponse(StreamId stream, Response response) {

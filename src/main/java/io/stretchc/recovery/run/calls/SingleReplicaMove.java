@@ -12,6 +12,9 @@ import io.stretchc.cluster.observe.monitoring.StreamReport;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.calls.JetStreamApi.Response;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RepairAction.CancelMove;
@@ -22,9 +25,11 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Sends the request that moves a stream with one replica, so that an empty peer cannot become its leader.
@@ -34,8 +39,9 @@ import java.util.TreeSet;
  * copy. The new peer cannot win without that vote, so a cancellation within its timeout of at least four seconds is in time.
  *
  * @param holder the server that has the replica
+ * @param placementTags those that the stream has before the move
  */
-public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState holder) {
+public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState holder, List<String> placementTags) {
     private static final Duration ELECTION_TIME = Duration.ofMillis(1500);
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -58,17 +64,42 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
     }
 
     /**
-     * Returns the response to the last attempt. A cancellation also removes a placement that the holder does not match,
-     * which the preconditions of a step do not expect, so the request is repeated here.
+     * Sends an update with a new placement. A cancellation removes a placement that the holder does not match, which the
+     * preconditions of a step do not expect, so the request is repeated here.
      */
-    Response send(String account, String subject, String payload) throws QueryFault {
-        int attempts = 0;
-        Response response;
-        do {
-            response = api.request(account, subject, payload, ELECTION_TIME);
-            attempts++;
-        } while (response.isUnanswered() && !hasHolderTakenLead() && cancel() && attempts < MAX_ATTEMPTS);
-        return response;
+    Reply update(String subject, String config) throws QueryFault {
+        return send(stream.account(), subject, config, MAX_ATTEMPTS)
+                .map(Response::toReply)
+                .orElseGet(this::giveUp);
+    }
+
+    /** Sends a request of the system account. That cannot restore a placement, so the run stops if one was removed. */
+    Reply moveReplica(String subject, String payload, Function<Response, Reply> toReply) throws QueryFault {
+        int attempts = Tag.matches(holder.tags(), placementTags) ? MAX_ATTEMPTS : 1;
+        return send(SYSTEM_ACCOUNT, subject, payload, attempts).map(toReply).orElseGet(this::giveUp);
+    }
+
+    /** Returns an empty result if every attempt was cancelled. */
+    private Optional<Response> send(String account, String subject, String payload, int attempts) throws QueryFault {
+        for (int attempt = 0; attempt < attempts; attempt++) {
+            Response response = api.request(account, subject, payload, ELECTION_TIME);
+            if (!response.isUnanswered() || hasHolderTakenLead() || !cancel()) {
+                return Optional.of(response);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Reply giveUp() {
+        String placement = placementTags.isEmpty()
+                ? ""
+                : Messages.format(" That may have removed its placement, which had the tags %s.", placementTags);
+        return Reply.refused(Messages.format("""
+                stream `%s` was not moved: server `%s`, which has its only replica, is too slow
+
+                The move could have elected an empty leader, and was cancelled.%s
+
+                Create a new plan when that server is less busy.""", stream, holder.name(), placement));
     }
 
     private boolean hasHolderTakenLead() throws QueryFault {

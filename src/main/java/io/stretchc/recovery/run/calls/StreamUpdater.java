@@ -62,11 +62,7 @@ public record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     /** Creates the update that moves a stream with one replica. */
     Optional<Call> update(SingleReplicaMove move, String description, UnaryOperator<String> change) {
         StreamId stream = move.stream();
-        return updateCall(
-                stream,
-                description,
-                config -> move.send(stream.account(), subject("UPDATE", stream), change.apply(config))
-                        .toReply());
+        return updateCall(stream, description, config -> move.update(subject("UPDATE", stream), change.apply(config)));
     }
 
     /** Creates the call of an edit step. It refuses if a setting has neither the plan's old value nor its new one. */

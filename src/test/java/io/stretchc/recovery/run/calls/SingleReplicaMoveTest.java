@@ -1,0 +1,108 @@
+package io.stretchc.recovery.run.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.run.Call;
+import io.stretchc.recovery.run.Cluster;
+import io.stretchc.recovery.run.calls.JetStreamApi.Response;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The holder is {@code emea_1}, which has the tag {@code ha:1}. It never responds to the request for the move. */
+final class SingleReplicaMoveTest {
+    private static final String CANCELLED = "{}";
+    private static final String NOT_MOVING = "{\"error\":{\"code\":400,\"err_code\":10129}}";
+
+    @Test
+    void anUpdateIsRepeatedAfterEachCancellationAndThenGivenUp() throws QueryFault {
+        var servers = new StalledHolder(CANCELLED);
+
+        Call.Reply reply = moveOn(servers, "ha:1").update("update", "{}");
+
+        assertThat(servers.requests).containsExactly("update", "cancel", "update", "cancel", "update", "cancel");
+        assertThat(reply.isRefusal()).isTrue();
+        assertThat(reply.text()).contains("`emea_1`", "`ha:1`");
+    }
+
+    @Test
+    void theSystemAccountDoesNotMoveAStreamWhosePlacementTheCancellationHasRemoved() throws QueryFault {
+        var servers = new StalledHolder(CANCELLED);
+
+        Call.Reply reply = moveOn(servers, "other").moveReplica("move", "{}", Response::toToleratedReply);
+
+        assertThat(servers.requests).containsExactly("move", "cancel");
+        assertThat(reply.isRefusal()).isTrue();
+        assertThat(reply.text()).contains("`other`");
+    }
+
+    @Test
+    void aMoveThatHasEndedIsNotRequestedAgain() throws QueryFault {
+        var servers = new StalledHolder(NOT_MOVING);
+
+        Call.Reply reply = moveOn(servers, "ha:1").moveReplica("move", "{}", Response::toToleratedReply);
+
+        assertThat(servers.requests).containsExactly("move", "cancel");
+        assertThat(reply.mayHaveSucceeded()).isTrue();
+    }
+
+    private static SingleReplicaMove moveOn(StalledHolder servers, String placementTag) {
+        return new SingleReplicaMove(
+                new JetStreamApi(servers),
+                new StreamId("APP", "S"),
+                servers.look().server(new ServerName("emea_1")).orElseThrow(),
+                List.of(placementTag));
+    }
+
+    private static final class StalledHolder implements Cluster, ClusterQuery {
+        final List<String> requests = new ArrayList<>();
+        private final String cancellationReply;
+
+        StalledHolder(String cancellationReply) {
+            this.cancellationReply = cancellationReply;
+        }
+
+        @Override
+        public Reply ask(String subject, String payload, Duration deadline) {
+            if (subject.equals("$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.APP.S")) {
+                requests.add("cancel");
+                return new Reply.Answer(cancellationReply);
+            }
+            if (!subject.endsWith(".JSZ")) {
+                requests.add(subject);
+            }
+            return new Reply.TimedOut();
+        }
+
+        @Override
+        public List<String> askAll(String subject, String payload, Duration quiet, Duration deadline) {
+            return List.of();
+        }
+
+        @Override
+        public Optional<ClusterQuery> account(String name) {
+            return Optional.of(this);
+        }
+
+        @Override
+        public ClusterQuery system() {
+            return this;
+        }
+
+        @Override
+        public ClusterSnapshot look() {
+            return ClusterFixture.healthy().snapshot();
+        }
+
+        @Override
+        public void close() {}
+    }
+}
