@@ -47,6 +47,15 @@ public record SequenceListing(
         }
     }
 
+    /** Lists the deleted sequences, and with them the lost ones, unless that is too much for one response. */
+    public Optional<StoredSequences> findWithLosses() throws QueryFault {
+        synchronized (LARGE_LISTING) {
+            return reader.readInfo().at("/state/num_deleted").asLong() <= MAX_DELETED
+                    ? Optional.of(fromDeleted(reader.readInfoWithDeleted()))
+                    : Optional.empty();
+        }
+    }
+
     private StoredSequences fromDeleted(JsonNode info) throws QueryFault {
         JsonNode state = info.path("state");
         long messages = state.path("messages").asLong();

@@ -103,6 +103,11 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     }
 
     @Override
+    public Optional<StoredSequences> findSequencesWithLosses(SiteName site, StreamId stream) throws QueryFault {
+        return new SequenceListing(reader(site, stream), null).findWithLosses();
+    }
+
+    @Override
     public Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault {
         return leftoversOf(site, store).listUnreferencedChunks();
     }

@@ -9,6 +9,7 @@ import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.ReplicaAgreement;
+import io.stretchc.recovery.mirroring.state.ReplicaProcesses;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.mirroring.sync.Deletions;
 import io.stretchc.recovery.mirroring.sync.LossRecord;
@@ -37,7 +38,11 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
         applyPlan();
         MirroredState after = run.observe();
         history()
-                .queryEach(intact.stream().filter(id -> isReplicated(after, id)).toList(), id -> record(after, id));
+                .queryEach(
+                        intact.stream()
+                                .filter(id -> hasWitness(before, after, id))
+                                .toList(),
+                        id -> record(after, id));
         copyDeletions(after);
     }
 
@@ -64,12 +69,12 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
     }
 
     private List<StreamId> findIntact(MirroredState state) throws QueryFault {
-        List<StreamId> replicated = setup.topology().source().streams().stream()
+        List<StreamId> complete = setup.topology().source().streams().stream()
                 .filter(StreamSpec::isMirrored)
                 .map(StreamId::of)
-                .filter(id -> isReplicated(state, id))
+                .filter(id -> isComplete(state, id))
                 .toList();
-        return history().queryEach(replicated, id -> Optional.of(id).filter(same -> isCompared(state, id))).stream()
+        return history().queryEach(complete, id -> Optional.of(id).filter(same -> isCompared(state, id))).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -83,11 +88,20 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
         }
     }
 
-    private boolean isReplicated(MirroredState state, StreamId id) {
-        return state.processesOf(stage.site(), id).ids().size() > 1
-                && state.find(stage.site(), id)
-                        .filter(stream -> stream.hasLeader() && stream.stored().replicas() == ReplicaAgreement.COMPLETE)
-                        .isPresent();
+    /** A single replica is compared with no other, so a process that has had the stream throughout must lead it. */
+    private boolean hasWitness(MirroredState before, MirroredState after, StreamId id) {
+        ReplicaProcesses earlier = before.processesOf(stage.site(), id);
+        ReplicaProcesses later = after.processesOf(stage.site(), id);
+        boolean isReplicated = earlier.ids().size() > 1 && later.ids().size() > 1;
+        return isComplete(after, id)
+                && (isReplicated
+                        || later.leader().filter(earlier.ids()::contains).isPresent());
+    }
+
+    private boolean isComplete(MirroredState state, StreamId id) {
+        return state.find(stage.site(), id)
+                .filter(stream -> stream.hasLeader() && stream.stored().replicas() == ReplicaAgreement.COMPLETE)
+                .isPresent();
     }
 
     private StreamId record(MirroredState state, StreamId id) throws QueryFault {

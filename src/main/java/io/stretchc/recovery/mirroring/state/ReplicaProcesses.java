@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
  * The server processes that have the reachable replicas of a stream.
  *
  * @param ids the start of each server ID, which is new at each start
+ * @param leader the one of them that leads
  * @param lastRestart when a server of the site last started; empty if the stream is younger
  */
-public record ReplicaProcesses(Set<String> ids, Optional<Instant> lastRestart) {
-    public static final ReplicaProcesses NONE = new ReplicaProcesses(Set.of(), Optional.empty());
+public record ReplicaProcesses(Set<String> ids, Optional<String> leader, Optional<Instant> lastRestart) {
+    public static final ReplicaProcesses NONE = new ReplicaProcesses(Set.of(), Optional.empty(), Optional.empty());
 
     /** So many random characters are unique, and keep the records of thousands of streams small. */
     private static final int ID_LENGTH = 16;
@@ -31,9 +32,12 @@ public record ReplicaProcesses(Set<String> ids, Optional<Instant> lastRestart) {
                 .flatMap(replica -> snapshot.server(replica.server()).stream())
                 .map(ReplicaProcesses::idOf)
                 .collect(Collectors.toSet());
+        Optional<String> leader = stream.replicaOn(stream.live().leader())
+                .flatMap(replica -> snapshot.server(replica.server()))
+                .map(ReplicaProcesses::idOf);
         Instant created = stream.live().latestCreation();
         boolean isYounger = created != null && created.isAfter(lastStart);
-        return new ReplicaProcesses(ids, isYounger ? Optional.empty() : Optional.of(lastStart));
+        return new ReplicaProcesses(ids, leader, isYounger ? Optional.empty() : Optional.of(lastStart));
     }
 
     private static String idOf(ServerState server) {

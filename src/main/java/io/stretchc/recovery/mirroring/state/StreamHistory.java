@@ -30,6 +30,12 @@ public interface StreamHistory {
     /** Returns the sequences of all messages. It takes longer the more gaps the stream has. */
     StoredSequences readSequences(SiteName site, StreamId stream) throws QueryFault;
 
+    /** Returns the sequences with the report of losses, also where that is slower; empty if there are too many gaps. */
+    default Optional<StoredSequences> findSequencesWithLosses(SiteName site, StreamId stream) throws QueryFault {
+        return Optional.of(readSequences(site, stream))
+                .filter(listed -> listed.lost().isPresent());
+    }
+
     /** Returns the subjects of the chunks that belong to no object. It takes longer the more objects the store has. */
     Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault;
 

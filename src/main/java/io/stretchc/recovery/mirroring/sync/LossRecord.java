@@ -16,6 +16,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,11 +25,13 @@ import java.util.TreeSet;
  * What the last comparison of a stream's two copies has found. It is a record in the control bucket of a site.
  *
  * @param compared for each site, the {@link ReplicaProcesses} that had lost no message other than the kept ones
+ * @param leaders for each site, the one of them that led
  * @param kept the messages that this site keeps because the other one may have lost them
  * @param reusedSequence one under which the two copies have different messages; 0 if none is known
  */
-public record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, long reusedSequence) {
-    private static final LossRecord EMPTY = new LossRecord(Map.of(), SequenceSet.EMPTY, 0);
+public record LossRecord(
+        Map<SiteName, Set<String>> compared, Map<SiteName, String> leaders, SequenceSet kept, long reusedSequence) {
+    private static final LossRecord EMPTY = new LossRecord(Map.of(), Map.of(), SequenceSet.EMPTY, 0);
 
     /** More ranges are merged into one, which bounds the size of a record. */
     private static final int MAX_RANGES = 100;
@@ -58,6 +61,19 @@ public record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, 
         return !wasCompared && processes.lastRestart().isEmpty();
     }
 
+    /** Returns whether the leader of a stream in a site is the process that led when it was last compared. */
+    static boolean hasSameLeader(MirroredState state, SiteName site, StreamId stream, StreamHistory history)
+            throws QueryFault {
+        Optional<String> leader = state.processesOf(site, stream).leader();
+        for (SiteName holder : state.sites().keySet()) {
+            String recorded = read(history, holder, stream).leaders().get(site);
+            if (leader.filter(id -> id.equals(recorded)).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public void save(ControlStreams control, SiteName site, StreamId stream) throws QueryFault {
         control.saveRecord(site, stream.account(), keyOf(stream), toJson());
     }
@@ -70,13 +86,16 @@ public record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, 
         var all = new HashMap<>(compared);
         all.put(site, processes.ids());
         all.values().removeIf(Set::isEmpty);
-        return new LossRecord(all, kept, reusedSequence);
+        var allLeaders = new HashMap<>(leaders);
+        allLeaders.compute(site, (key, earlier) -> processes.leader().orElse(null));
+        return new LossRecord(all, allLeaders, kept, reusedSequence);
     }
 
     LossRecord withKept(SequenceSet messages) {
         boolean isTooLarge = messages.ranges().size() > MAX_RANGES;
         return new LossRecord(
                 compared,
+                leaders,
                 isTooLarge ? SequenceSet.between(messages.first(), messages.last()) : messages,
                 reusedSequence);
     }
@@ -87,13 +106,15 @@ public record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, 
     }
 
     LossRecord withReusedSequence(long sequence) {
-        return new LossRecord(compared, kept, sequence);
+        return new LossRecord(compared, leaders, kept, sequence);
     }
 
     private String toJson() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ObjectNode sites = json.putObject("compared");
         new TreeMap<>(compared).forEach((site, ids) -> new TreeSet<>(ids).forEach(sites.putArray(site.text())::add));
+        ObjectNode leaderIds = json.putObject("leaders");
+        new TreeMap<>(leaders).forEach((site, id) -> leaderIds.put(site.text(), id));
         ArrayNode ranges = json.putArray("kept");
         kept.ranges().forEach(range -> ranges.addArray().add(range.first()).add(range.last()));
         return JsonText.toLine(json.put("reused_sequence", reusedSequence));
@@ -106,12 +127,20 @@ public record LossRecord(Map<SiteName, Set<String>> compared, SequenceSet kept, 
                 .properties()
                 .forEach(
                         site -> compared.put(new SiteName(site.getKey()), Set.copyOf(JsonText.texts(site.getValue()))));
+        var leaders = new HashMap<SiteName, String>();
+        json.path("leaders")
+                .properties()
+                .forEach(site ->
+                        leaders.put(new SiteName(site.getKey()), site.getValue().asText()));
         List<SequenceSet.Range> ranges = json.path("kept")
                 .valueStream()
                 .map(range -> new SequenceSet.Range(
                         range.path(0).asLong(), range.path(1).asLong()))
                 .toList();
         return new LossRecord(
-                compared, new SequenceSet(ranges), json.path("reused_sequence").asLong());
+                compared,
+                leaders,
+                new SequenceSet(ranges),
+                json.path("reused_sequence").asLong());
     }
 }

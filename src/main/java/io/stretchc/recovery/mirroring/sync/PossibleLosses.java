@@ -99,9 +99,15 @@ public record PossibleLosses(
             return needed;
         }
         LossRecord record = readRecord();
-        SequenceSet unreported = needed.minus(original.lost().orElse(SequenceSet.EMPTY));
+        boolean isUnchanged = LossRecord.isUnchanged(state, originSite, id(), history);
+        // Among other replicas, only the leader can be a witness, so its report is worth a slow listing.
+        StoredSequences report = isUnchanged || original.lost().isPresent()
+                ? original
+                : history.findSequencesWithLosses(originSite, id()).orElse(original);
+        SequenceSet unreported = needed.minus(report.lost().orElse(SequenceSet.EMPTY));
         SequenceSet unrecorded = unreported.minus(record.kept());
-        SequenceSet deleted = findWitnessed(unrecorded, original);
+        SequenceSet deleted =
+                isUnchanged ? findWitnessedByReplicas(unrecorded, report) : findWitnessedByLeader(unrecorded, report);
         SequenceSet possible = needed.minus(deleted);
         try {
             return possible.minus(limits.findSuperseded(unreported.minus(deleted), lastShared));
@@ -113,23 +119,25 @@ public record PossibleLosses(
         }
     }
 
-    /**
-     * Returns those of these messages whose removal has a witness. That is a leader whose report of losses was read, and
-     * that has led since they were compared or stored; or several replicas that agree, and have all run since then.
-     */
-    private SequenceSet findWitnessed(SequenceSet absent, StoredSequences original) throws QueryFault {
-        boolean hasReport = original.lost().isPresent();
-        if (LossRecord.isUnchanged(state, originSite, id(), history)) {
-            return hasReport || processes().ids().size() > 1 ? absent : SequenceSet.EMPTY;
-        }
+    /** Replicas that have all run since they were compared are a witness if several agree, or if the report of losses was read. */
+    private SequenceSet findWitnessedByReplicas(SequenceSet absent, StoredSequences original) {
+        return original.lost().isPresent() || processes().ids().size() > 1 ? absent : SequenceSet.EMPTY;
+    }
+
+    /** A leader whose report of losses was read is a witness if it has led since the messages were compared or stored. */
+    private SequenceSet findWitnessedByLeader(SequenceSet absent, StoredSequences original) throws QueryFault {
         Instant compared = findLastCheckpoint();
         // A single replica has no election. If no restart explains its new process, it was moved at an unknown time.
         Optional<Instant> leaderSince =
                 original.leaderSince().or(() -> processes().lastRestart().filter(compared::isBefore));
-        if (!hasReport || leaderSince.isEmpty()) {
+        if (original.lost().isEmpty() || leaderSince.isEmpty()) {
             return SequenceSet.EMPTY;
         }
-        return leaderSince.get().isBefore(compared)
+        // No clock can make another process look like the recorded one. The time rules out that it lost the lead
+        // meanwhile.
+        boolean hasLedThroughout = leaderSince.get().isBefore(compared.minus(CLOCK_TOLERANCE))
+                && LossRecord.hasSameLeader(state, originSite, id(), history);
+        return hasLedThroughout
                 ? absent
                 : history.findAfter(copySite, id(), leaderSince.get())
                         .map(firstNewer -> absent.from(firstNewer.sequence()))

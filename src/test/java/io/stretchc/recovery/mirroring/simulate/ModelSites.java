@@ -78,7 +78,10 @@ public class ModelSites extends SimulatedSites {
     /** Whether a stream has so many gaps that its leader cannot be asked for that report. */
     public boolean isLossReportTooLarge;
 
-    /** The processes with a replica in east, if a test names them. */
+    /** Whether a listing omits that report unless it is asked for. */
+    public boolean isLossReportSlow;
+
+    /** The processes with a replica in east, if a test names them. The first in the alphabet leads. */
     public Set<String> replicasOfEast = Set.of();
 
     /** When the leaders were elected, if a test says so. */
@@ -277,25 +280,32 @@ public class ModelSites extends SimulatedSites {
     @Override
     Map<StreamId, ReplicaProcesses> describeProcesses(SiteName site) {
         Optional<Instant> restart = Optional.ofNullable(restarts.get(site));
-        var processes = new ReplicaProcesses(
-                site.equals(EAST) && !replicasOfEast.isEmpty()
-                        ? replicasOfEast
-                        : Set.of("1 " + restart, "2 " + restart),
-                restart);
+        Set<String> ids = site.equals(EAST) && !replicasOfEast.isEmpty()
+                ? replicasOfEast
+                : Set.of("1 " + restart, "2 " + restart);
+        var processes = new ReplicaProcesses(ids, ids.stream().sorted().findFirst(), restart);
         return Map.of(ORDERS, processes, FILES, processes);
     }
 
     @Override
     public StoredSequences readSequences(SiteName site, StreamId id) {
-        StoredSequences listed = super.readSequences(site, id);
+        return list(site, id, findLossReport(site, id).filter(report -> !isLossReportSlow));
+    }
+
+    @Override
+    public Optional<StoredSequences> findSequencesWithLosses(SiteName site, StreamId id) {
+        return findLossReport(site, id).map(report -> list(site, id, Optional.of(report)));
+    }
+
+    private Optional<SequenceSet> findLossReport(SiteName site, StreamId id) {
         SequenceSet lost = site.equals(EAST) && id.equals(ORDERS) ? reportedLost : SequenceSet.EMPTY;
+        return isLossReportTooLarge ? Optional.empty() : Optional.of(lost);
+    }
+
+    private StoredSequences list(SiteName site, StreamId id, Optional<SequenceSet> lost) {
+        StoredSequences listed = super.readSequences(site, id);
         return new StoredSequences(
-                listed.stored(),
-                isLossReportTooLarge ? Optional.empty() : Optional.of(lost),
-                election,
-                listed.lastSequence(),
-                listed.usage(),
-                listed.time());
+                listed.stored(), lost, election, listed.lastSequence(), listed.usage(), listed.time());
     }
 
     @Override

@@ -26,6 +26,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.StepId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -222,6 +223,69 @@ class PossibleLossesTest {
         operator.saveCheckpoint();
 
         assertThat(sequencesIn(WEST)).containsExactly(1L, 4L, 5L);
+    }
+
+    /** The operator's clock is ahead, so an election after the checkpoint has an earlier time. The messages are older still. */
+    @ParameterizedTest
+    @CsvSource({"b c restarted, 25", "b c restarted, 600", "a b restarted, 25"})
+    void electionAfterTheCheckpointProvesNoDeletionWhenTheClocksDiffer(String replicas, int secondsEarlier)
+            throws StretchcException {
+        mirrorFiveMessagesOfThreeReplicas();
+        sites.pause(Duration.ofHours(1));
+        operator.saveCheckpoint();
+        sites.replicasOfEast = Set.of(replicas.split(" "));
+        sites.election = Optional.of(sites.now().minusSeconds(secondsEarlier));
+        sites.get(EAST, ORDERS).messages.remove(3L);
+
+        assertIsKept();
+    }
+
+    @Test
+    void leaderOfTheLastCheckpointProvesTheDeletionOfAMessageFromBeforeItsElection() throws StretchcException {
+        mirrorFiveMessagesOfThreeReplicas();
+        sites.election = Optional.of(sites.now());
+        sites.pause(Duration.ofHours(1));
+        operator.saveCheckpoint();
+        sites.replicasOfEast = Set.of("a", "b", "restarted");
+        sites.deleteMessages(EAST, 3);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(1L, 2L, 4L, 5L);
+    }
+
+    @Test
+    void slowReportOfLossesIsReadWhenAFollowerHasRestarted() throws StretchcException {
+        sites.isLossReportSlow = true;
+        mirrorFiveMessagesOfThreeReplicas();
+        sites.replicasOfEast = Set.of("a", "b", "restarted");
+        sites.deleteMessages(EAST, 2);
+        sites.get(EAST, ORDERS).messages.remove(3L);
+        sites.reportedLost = SequenceSet.between(3, 3);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(1L, 3L, 4L, 5L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a b c, a, false", "a, a b c, false", "a b c, d, true", "a, d, true", "a, d e f, true"})
+    void scalingProvesADeletionIfAFormerReplicaLeads(String before, String after, boolean isKept)
+            throws StretchcException {
+        sites.replicasOfEast = Set.of(before.split(" "));
+        mirrorFiveMessages();
+        Plan change = new ModelSitePlanner(sites, operator.topology())
+                .planOf(EAST, List.of(new ConfigureServer(new ServerName("east_1"), List.of(), /* restart= */ true)));
+        var stage = new Stage(new StepId("scale"), Stage.Kind.CHANGE_SITE, SiteView.of(EAST, operator.roles()), change);
+        sites.hook = step -> {
+            sites.replicasOfEast = Set.of(after.split(" "));
+            sites.deleteMessages(EAST, 3);
+            sites.hook = later -> {};
+        };
+
+        operator.apply(operator.plan().withStages(List.of(stage)));
+
+        assertThat(sequencesIn(WEST).contains(3L)).isEqualTo(isKept);
     }
 
     private void mirrorFiveMessagesOfThreeReplicas() throws StretchcException {
