@@ -118,6 +118,10 @@ public final class ParsedStreamConfig {
         return discardsAtSize || expiresMessages() || canExpireInteriorMessages();
     }
 
+    public boolean deniesDelete() {
+        return fields.path("deny_delete").asBoolean();
+    }
+
     public boolean allowsRollups() {
         return fields.path("allow_rollup_hdrs").asBoolean();
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *       since before the oldest message has done neither.
  *   <li><b>Majority.</b> Replicas that can have been incomplete from their creation do not vote for an absence.
  *   <li><b>Consumers.</b> Acknowledgements and purges move the consumers of an interest stream, so a replica that starts
- *       beyond all of them has lost its first messages.
+ *       beyond all of them has lost its first messages, unless a client may have deleted them.
  *   <li><b>Leader.</b> What clients read stays as it is.
  * </ol>
  */
@@ -212,7 +212,7 @@ final class ReplicaVote {
                 .map(ConsumerState::live)
                 .allMatch(position ->
                         position != null && !side.position().holders().contains(position.leader()));
-        if (!hasInterest() || !arePositionsKnown) {
+        if (!hasInterest() || !arePositionsKnown || mayHaveAppliedDeletions(side)) {
             return false;
         }
         long delivered = stream.consumers().stream()
@@ -225,6 +225,14 @@ final class ReplicaVote {
                 .flatMap(server -> stream.replicaOn(server).stream())
                 .anyMatch(holder -> own.startSequence() > Math.max(delivered + 1, holder.startSequence())
                         && holder.messages() - own.messages() > Math.max(0, delivered + 1 - holder.startSequence()));
+    }
+
+    /** Deleting single messages moves no consumer, so a leader with a quorum may be right against restarted servers. */
+    private boolean mayHaveAppliedDeletions(Side side) {
+        return side.has(stream.live().leader())
+                && Quorum.isReached(side.servers().size(), stream.members().size())
+                && side.position().holders().stream().allMatch(this::mayHaveRestarted)
+                && !stream.config().parsed().deniesDelete();
     }
 
     private boolean mayHaveRestarted(ServerName server) {

@@ -82,6 +82,11 @@ public abstract class Defect {
         return Occasion.DURING_STEP;
     }
 
+    /** Returns whether one remedy serves all streams of a step, so that its {@link #delay} goes on when they change. */
+    public boolean sharesDelay() {
+        return false;
+    }
+
     /** Returns whether the run continues if the repair fails permanently. */
     public boolean isBestEffort() {
         return false;

@@ -292,8 +292,13 @@ public non-sealed interface RepairAction extends StreamAction {
         }
     }
 
-    /** Sends the requests of clients again, each only for messages that the leader has removed already. */
-    record RepeatDeletions(StreamId stream, List<ClientDeletion> deletions) implements RepairAction {
+    /**
+     * Sends the requests of clients again, each only for messages that the leader has removed already.
+     *
+     * @param trustedLeaders the servers whose replica may decide that; under another leader, nothing is removed
+     */
+    record RepeatDeletions(StreamId stream, List<ClientDeletion> deletions, List<ServerName> trustedLeaders)
+            implements RepairAction {
         @Override
         public String title() {
             return "Repeat " + Messages.formatCount(deletions.size(), "deletion") + " in " + stream.title();

@@ -37,7 +37,7 @@ final class SurplusCheckTest {
 
     @Test
     void aQueuePassesOnceItHasNothingFromBeforeTheFirstReading() {
-        var check = new SurplusCheck();
+        var check = new SurplusCheck(config("workqueue"));
         check.add(new Replica(SERVER, 9, 0, 90, 100), new Replica(SERVER, 8, 0, 90, 100));
         check.add(new Replica(SERVER, 9, 0, 100, 110), new Replica(SERVER, 7, 0, 101, 111));
         assertThat(check.isSurplusRuledOut()).isFalse();
@@ -46,10 +46,38 @@ final class SurplusCheckTest {
         assertThat(check.isSurplusRuledOut()).isTrue();
     }
 
+    @Test
+    void aGrowingBucketPassesWhenItIsReadANewKeyEarlierThanItsPeer() {
+        var peer = new Replica(SERVER, 501, 0, 1, 1001);
+
+        assertThat(passes("limits", new Replica(SERVER, 500, 0, 1, 1000), peer)).isTrue();
+        assertThat(passes("limits", new Replica(SERVER, 501, 0, 1, 1000), peer))
+                .as("a surplus")
+                .isFalse();
+        assertThat(passes("limits", new Replica(SERVER, 501, 0, 1, 1001), peer))
+                .as("maybe read later")
+                .isFalse();
+        assertThat(passes("limits", new Replica(SERVER, 500, 0, 2, 1000), peer))
+                .as("expired more")
+                .isFalse();
+        assertThat(passes("interest", new Replica(SERVER, 500, 0, 1, 1000), peer))
+                .isFalse();
+    }
+
+    private static boolean passes(String retention, Replica own, Replica peer) {
+        var check = new SurplusCheck(config(retention));
+        check.add(own, peer);
+        return check.isSurplusRuledOut();
+    }
+
+    private static StreamConfig config(String retention) {
+        return new StreamConfig(3, null, List.of(), List.of(), "file", retention, "{}");
+    }
+
     /** Clients publish and delete in the middle. Two in five readings catch the replicas at different requests. */
     private static boolean passes(Random random, int percentDeletions, int surplus) {
         List<Replica> states = new ArrayList<>(List.of(new Replica(SERVER, 10_000, 0, 1, 20_000)));
-        var check = new SurplusCheck();
+        var check = new SurplusCheck(config("limits"));
         for (int reading = 0; reading < READINGS; reading++) {
             for (int request = 0; request < 10; request++) {
                 Replica last = states.get(states.size() - 1);

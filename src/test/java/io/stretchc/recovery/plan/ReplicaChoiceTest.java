@@ -51,7 +51,8 @@ final class ReplicaChoiceTest {
         LOG("limits", ""),
         BUCKET("limits", ",\"allow_rollup_hdrs\":true"),
         WORK_QUEUE("workqueue", ""),
-        INTEREST("interest", "");
+        INTEREST("interest", ""),
+        INTEREST_WITHOUT_DELETIONS("interest", ",\"deny_delete\":true");
 
         final String retention;
         final String settings;
@@ -176,7 +177,7 @@ final class ReplicaChoiceTest {
      * do a leader that has missed their deletion. Clients then keep what they read, within a bound that needs approval.
      */
     private static void checkOneFault(Case drawn, Plan plan) {
-        if (drawn.kind() == Kind.INTEREST && drawn.faults().get(0) == Fault.MISSED_DELETION) {
+        if (drawn.kind().retention.equals("interest") && drawn.faults().get(0) == Fault.MISSED_DELETION) {
             assertThat(keptBy(plan)).containsExactly(SERVERS.get(0));
             assertThat(Objects.requireNonNull(plan.losses().get(0).choice()).restored())
                     .isGreaterThanOrEqualTo(without(Fault.MISSED_DELETION.sequences(), ACKNOWLEDGED)
@@ -190,12 +191,23 @@ final class ReplicaChoiceTest {
     @Test
     void aLeaderThatStartsBeyondAllConsumersOfAnInterestStreamIsNotKept() {
         for (Fault fault : List.of(Fault.LOST_FIRST_BLOCK, Fault.LOST_EVERYTHING)) {
-            Plan plan = planRepair(new Case(Kind.INTEREST, fault, fault, Fault.NONE))
+            Plan plan = planRepair(new Case(Kind.INTEREST_WITHOUT_DELETIONS, fault, fault, Fault.NONE))
                     .orElseThrow();
 
             assertThat(keptBy(plan)).containsExactly(SERVERS.get(2));
             assertThat(plan.needsApprovalById()).isTrue();
         }
+    }
+
+    /** Servers report a lost first block exactly as they do its deletion by a client. */
+    @Test
+    void aRestartedFollowerDoesNotBringBackTheUndeliveredMessagesThatAClientMayHaveDeleted() {
+        Plan plan = planRepair(new Case(Kind.INTEREST, Fault.LOST_FIRST_BLOCK, Fault.LOST_FIRST_BLOCK, Fault.NONE))
+                .orElseThrow();
+
+        assertThat(keptBy(plan)).contains(SERVERS.get(0)).doesNotContain(SERVERS.get(2));
+        assertThat(savedBy(plan)).containsExactly(SERVERS.get(2));
+        assertThat(plan.needsApprovalById()).isTrue();
     }
 
     @ParameterizedTest

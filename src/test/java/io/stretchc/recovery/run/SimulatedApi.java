@@ -220,7 +220,8 @@ final class SimulatedApi {
         return switch (operation) {
             case "CREATE" -> SUCCESS;
             case "INFO" ->
-                new Reply.Answer("{\"config\":" + servers.configs.of(stream).json() + "}");
+                new Reply.Answer("{\"config\":" + servers.configs.of(stream).json() + ",\"cluster\":{\"leader\":\""
+                        + stream.leader() + "\"}}");
             case "UPDATE" -> updateStream(stream, (ObjectNode) request);
             case "DELETE" -> deleteStream(stream);
             case "PEER.REMOVE" -> removeStreamPeer(stream, request.path("peer").asText());

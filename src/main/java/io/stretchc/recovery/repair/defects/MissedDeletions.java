@@ -29,6 +29,11 @@ final class MissedDeletions extends Defect {
     }
 
     @Override
+    public boolean sharesDelay() {
+        return true;
+    }
+
+    @Override
     public Detector watch(RepairSite site) {
         return new MissedDeletionsWatch(site);
     }

@@ -6,6 +6,7 @@ import io.stretchc.cluster.served.ClientDeletion.Unheard;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
+import io.stretchc.cluster.snapshot.ReplicaDamage.Basis;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.cluster.snapshot.SurplusCheck;
@@ -52,6 +53,9 @@ final class MissedDeletionsWatch implements Detector {
     private static final Duration DAMAGED_TIME = Duration.ofSeconds(12);
 
     private static final Duration UNKNOWN_TIME = Duration.ofSeconds(45);
+
+    /** The results of a vote that do not rest on which replica happens to lead. */
+    private static final Set<Basis> CONCLUSIVE = Set.of(Basis.PROOF, Basis.RESTARTS, Basis.MAJORITY);
 
     private final RepairSite site;
     private final List<ServerName> restarted;
@@ -157,7 +161,9 @@ final class MissedDeletionsWatch implements Detector {
             return;
         }
         Map<StreamId, List<ClientDeletion>> overheard = site.probes().clientDeletions();
-        streams.keySet().removeIf(id -> id.in(snapshot).isEmpty());
+        streams.keySet()
+                .removeIf(
+                        id -> id.in(snapshot).map(this::hasLeftRestartedServers).orElse(true));
         findExposed(snapshot).forEach(stream -> {
             StreamId id = StreamId.of(stream);
             if (refusesDamage || overheard.containsKey(id)) {
@@ -196,7 +202,11 @@ final class MissedDeletionsWatch implements Detector {
     private boolean mustMatch(StreamState stream) {
         return refusesDamage
                 && stream.live().replicas().size() >= stream.members().size()
-                && !site.plan().streamsWithUnconsumedMessagesAtRisk().contains(StreamId.of(stream));
+                && !mayHaveIncompleteNewReplicas(stream);
+    }
+
+    private boolean mayHaveIncompleteNewReplicas(StreamState stream) {
+        return site.plan().streamsWithUnconsumedMessagesAtRisk().contains(StreamId.of(stream));
     }
 
     private static String explainRefusal(StreamState stream, Optional<ReplicaDamage> damage) {
@@ -230,13 +240,23 @@ final class MissedDeletionsWatch implements Detector {
         }
     }
 
-    /** A replica in memory keeps nothing across a restart. */
     private Stream<StreamState> findExposed(ClusterSnapshot snapshot) {
         return snapshot.streams().stream()
-                .filter(stream -> stream.config().isFileStorage()
-                        && stream.live().leader() != null
+                .filter(stream -> stream.live().leader() != null
                         && stream.live().replicas().size() > 1
-                        && restarted.stream().anyMatch(stream::hasMember));
+                        && isReplicatedOnRestartedServers(stream));
+    }
+
+    /** A client can scale a stream, or create it again. Only a leader reports its members reliably. */
+    private boolean hasLeftRestartedServers(StreamState stream) {
+        return stream.live().leader() != null && !isReplicatedOnRestartedServers(stream);
+    }
+
+    /** A replica in memory keeps nothing across a restart. */
+    private boolean isReplicatedOnRestartedServers(StreamState stream) {
+        return stream.config().isFileStorage()
+                && stream.members().size() > 1
+                && restarted.stream().anyMatch(stream::hasMember);
     }
 
     private final class WatchedStream {
@@ -246,7 +266,11 @@ final class MissedDeletionsWatch implements Detector {
         private final boolean isOverheardComplete;
         private final Map<ServerName, SurplusCheck> checks = new HashMap<>();
         private StreamState stream;
+        private @Nullable ReplicaDamage damage;
+
+        /** The damage, if a replica has messages that a complete one lacks. */
         private @Nullable ReplicaDamage stale;
+
         private boolean keepsAcknowledged;
 
         private boolean isInLatestSnapshot;
@@ -273,9 +297,8 @@ final class MissedDeletionsWatch implements Detector {
             Optional<ComparedReplicas> comparison = ComparedReplicas.of(snapshot, stream);
             if (comparison.isPresent()) {
                 isCompared = true;
-                stale = ReplicaDamage.find(snapshot, stream)
-                        .filter(damage -> !damage.staleServers().isEmpty())
-                        .orElse(null);
+                damage = ReplicaDamage.find(snapshot, stream).orElse(null);
+                stale = damage == null || damage.staleServers().isEmpty() ? null : damage;
                 wasStale |= stale != null;
                 keepsAcknowledged = comparison.get().serversWithAcknowledgedMessages().stream()
                         .anyMatch(restarted::contains);
@@ -285,7 +308,8 @@ final class MissedDeletionsWatch implements Detector {
                     .max(Comparator.comparingLong(Replica::countRemoved))
                     .ifPresent(peer -> replicas()
                             .filter(replica -> restarted.contains(replica.server()))
-                            .forEach(own -> checks.computeIfAbsent(own.server(), server -> new SurplusCheck())
+                            .forEach(own -> checks.computeIfAbsent(
+                                            own.server(), server -> new SurplusCheck(stream.config()))
                                     .add(own, peer)));
         }
 
@@ -339,25 +363,36 @@ final class MissedDeletionsWatch implements Detector {
             return overheard.subList(applied, overheard.size());
         }
 
-        /** The leader decides what each request removes, so it must not be the one that missed them. */
         Optional<Action> findRemedy() {
             StreamId id = StreamId.of(stream);
+            List<ServerName> trusted = findTrustedLeaders();
             if (!isInLatestSnapshot
                     || attempts >= MAX_ATTEMPTS
+                    || trusted.isEmpty()
                     || findDeletions().isEmpty()
                     || !site.probes().hasCredentialsFor(id)) {
                 return Optional.empty();
             }
-            List<ServerName> trusted = stale != null
-                    ? stale.completeServers()
-                    : replicas()
-                            .map(Replica::server)
-                            .filter(server -> !restarted.contains(server))
-                            .toList();
             return Optional.of(
-                    trusted.isEmpty() || trusted.contains(stream.live().leader())
-                            ? new RepeatDeletions(id, findDeletions())
+                    trusted.contains(stream.live().leader())
+                            ? new RepeatDeletions(id, findDeletions(), trusted)
                             : new MoveStreamLeader(id, trusted));
+        }
+
+        /** The leader decides what each request removes, so it must neither lack messages nor have missed the requests. */
+        private List<ServerName> findTrustedLeaders() {
+            boolean isUnknown = !isCompared && !matchingBeforeCall.contains(StreamId.of(stream));
+            boolean isDisputed =
+                    stale != null && mayHaveIncompleteNewReplicas(stream) && !CONCLUSIVE.contains(stale.basis());
+            if (isUnknown || isDisputed) {
+                return List.of();
+            }
+            List<ServerName> complete =
+                    damage == null ? replicas().map(Replica::server).toList() : damage.completeServers();
+            List<ServerName> undisturbed = complete.stream()
+                    .filter(server -> !restarted.contains(server))
+                    .toList();
+            return undisturbed.isEmpty() ? complete : undisturbed;
         }
 
         /** The requests of clients come first, because they are fewer than the gaps of the leader. */
@@ -374,12 +409,13 @@ final class MissedDeletionsWatch implements Detector {
         }
 
         /** Only then are the messages that the leader lacks known to be deleted, and not lost. */
-        private boolean isCausedByRestart(ReplicaDamage damage) {
-            boolean isMajority = Quorum.isReached(
-                    damage.completeServers().size(), stream.members().size());
-            return refusesDamage
-                    && restarted.containsAll(damage.damaged())
-                    && damage.completeServers().stream().noneMatch(restarted::contains)
+        private boolean isCausedByRestart(ReplicaDamage found) {
+            boolean isMajority = CONCLUSIVE.contains(found.basis())
+                    && Quorum.isReached(
+                            found.completeServers().size(), stream.members().size());
+            return mustMatch(stream)
+                    && restarted.containsAll(found.damaged())
+                    && found.completeServers().stream().noneMatch(restarted::contains)
                     && (isMajority || matchingBeforeCall.contains(StreamId.of(stream)));
         }
 

@@ -180,7 +180,8 @@ final class RepairRunner {
 
     private List<Repair> findDue(Watch watch, ClusterSnapshot snapshot) {
         List<Repair> detected = watch.detector.detect(snapshot);
-        Set<String> subjects = detected.stream().map(this::subjectOf).collect(Collectors.toSet());
+        Set<String> subjects =
+                detected.stream().map(remedy -> timerKeyOf(watch, remedy)).collect(Collectors.toSet());
         watch.sinceDetected.keySet().retainAll(subjects);
         watch.sinceWithheld.keySet().retainAll(subjects);
         for (String subject : subjects) {
@@ -189,12 +190,12 @@ final class RepairRunner {
         }
         Duration delay = watch.defect.delay();
         return detected.stream()
-                .filter(remedy -> delay.isZero() || hasLasted(watch.sinceDetected, remedy, delay))
+                .filter(remedy -> delay.isZero() || hasLasted(watch.sinceDetected, timerKeyOf(watch, remedy), delay))
                 .toList();
     }
 
-    private boolean hasLasted(Map<String, Stopwatch> timers, Repair remedy, Duration duration) {
-        return timers.computeIfAbsent(subjectOf(remedy), unused -> new ElapsedTimer(session.clock()))
+    private boolean hasLasted(Map<String, Stopwatch> timers, String key, Duration duration) {
+        return timers.computeIfAbsent(key, unused -> new ElapsedTimer(session.clock()))
                 .exceeds(duration);
     }
 
@@ -206,7 +207,7 @@ final class RepairRunner {
                 watched.watchdog().restartTimeout();
             }
             start(watch, completion, verdict, snapshot);
-        } else if (hasLasted(watch.sinceWithheld, completion, COMPLETION_TIMEOUT)) {
+        } else if (hasLasted(watch.sinceWithheld, timerKeyOf(watch, completion), COMPLETION_TIMEOUT)) {
             throw ApplyFailure.stopped(
                     Reason.REPAIR_WITHHELD, """
                     the repair of %s is half done, and cannot be finished safely
@@ -228,7 +229,7 @@ final class RepairRunner {
                             + watch.defect.treatment() + ".");
             return start(watch, remedy, verdict, snapshot);
         }
-        if (hasLasted(watch.sinceWithheld, remedy, WITHHOLDING_TIME)) {
+        if (hasLasted(watch.sinceWithheld, timerKeyOf(watch, remedy), WITHHOLDING_TIME)) {
             noteOnce(
                     remedy,
                     "Warning: " + subjectOf(remedy) + " needs a repair, because " + remedy.cause()
@@ -255,6 +256,10 @@ final class RepairRunner {
         return verdict;
     }
 
+    private String timerKeyOf(Watch watch, Repair remedy) {
+        return watch.defect.sharesDelay() ? "all streams" : subjectOf(remedy);
+    }
+
     private String subjectOf(Repair remedy) {
         return remedy.subject(watched.step());
     }
@@ -272,7 +277,7 @@ final class RepairRunner {
     /** Returns false if an action cannot be called in this snapshot. */
     private boolean start(Watch watch, Repair remedy, Verdict verdict, ClusterSnapshot snapshot)
             throws ApplyFailure, RecorderFault {
-        watch.sinceWithheld.remove(subjectOf(remedy));
+        watch.sinceWithheld.remove(timerKeyOf(watch, remedy));
         Optional<Call> call = RemedyCall.of(remedy, session.actionCalls(snapshot));
         if (call.isEmpty()) {
             return false;

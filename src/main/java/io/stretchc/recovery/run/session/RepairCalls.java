@@ -90,7 +90,7 @@ record RepairCalls(ApplySession session, ClusterSnapshot snapshot)
 
     @Override
     public Optional<Call> repeatDeletions(RepeatDeletions action) {
-        var repeater = new DeletionRepeater(api(), action.stream());
+        var repeater = new DeletionRepeater(api(), action.stream(), action.trustedLeaders());
         return Optional.of(new Call(action.title(), UPDATE_EFFECT_TIME, () -> repeater.repeat(action.deletions())));
     }
 
