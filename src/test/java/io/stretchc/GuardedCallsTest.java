@@ -61,7 +61,7 @@ class GuardedCallsTest {
     void fewOtherClassesSendRequests() {
         assertThat(findUsers(JetStreamApi.class, "request"::equals)).isSubsetOf("RepairCalls", "ReturnedConsumers");
         assertThat(findUsers(ClusterQuery.class, Set.of("ask", "askAll", "keepAsking")::contains))
-                .isSubsetOf("DeletedStreams", "ReturnedConsumers");
+                .isSubsetOf("DeletedStreams", "RescaleGuard", "ReturnedConsumers");
     }
 
     /** Returns the classes that use these members of a type, except for those of the package that creates the calls. */

@@ -122,6 +122,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return List.of();
     }
 
+    /** Returns the consumers of its stream that the action scales to one replica and back. */
+    default List<String> rescaledConsumers() {
+        return List.of();
+    }
+
     /** Returns the stream settings that the action changes, with their old and new values. */
     default List<StreamSettingChange> settingChanges() {
         return List.of();

@@ -200,6 +200,11 @@ public non-sealed interface RepairAction extends StreamAction {
     /** Saves consumers, and scales each to one replica and back. That gives it a new Raft group, and keeps its position. */
     record RescaleConsumers(StreamId stream, List<String> consumers) implements RepairAction {
         @Override
+        public List<String> rescaledConsumers() {
+            return consumers;
+        }
+
+        @Override
         public List<String> manualCommands(ConfigCommands cli, StreamState current) {
             return consumers.stream()
                     .flatMap(name -> current.consumer(name).stream())

@@ -9,6 +9,9 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.risk.MemoryLosses;
 import io.stretchc.recovery.run.session.ApplySession;
 import io.stretchc.recovery.run.session.CallGuard.Verdict;
 import io.stretchc.recovery.run.session.RollbackCalls;
@@ -17,20 +20,14 @@ import io.stretchc.recovery.run.watch.HaltWatch;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** What keeps a run from restarting a harmed server again. */
 class RollbackGuardTest {
     private final SimulatedRun run = SimulatedRun.of("upgrade", "2.12.15");
     private final Engine.Setup setup = run.setup();
-    private final ApplySession session = new ApplySession(
-            setup,
-            new Progress(),
-            Runnable::run,
-            blocked -> false,
-            new CopyVerification(setup),
-            new HaltWatch(setup),
-            List.of());
+    private final ApplySession session = sessionOf(setup);
     private final Step restart = setup.plan().steps().stream()
             .filter(step -> step.action().restartedServer() != null)
             .findFirst()
@@ -61,6 +58,37 @@ class RollbackGuardTest {
     }
 
     @Test
+    void itIsRolledBackAfterItsRestartIfThePlanListsTheStream() throws Exception {
+        UnaryOperator<ClusterSnapshot> inMemory =
+                snapshot -> StuckClusters.withFoo(snapshot, this::onlyInMemoryOfServer);
+        Plan plan = setup.plan();
+        List<LossEntry> losses = MemoryLosses.of(
+                        restart.action(), inMemory.apply(run.cluster().look()))
+                .streams();
+        Engine.Setup listing = run.setup(new Plan(
+                plan.scenario(),
+                plan.cluster(),
+                plan.version(),
+                plan.topology(),
+                plan.snapshot(),
+                plan.strategy(),
+                losses,
+                plan.consumers(),
+                plan.messageEffects(),
+                plan.pointOfNoReturn(),
+                plan.warnings(),
+                plan.steps(),
+                plan.accounts(),
+                plan.limits()));
+        run.runUntil(restart.id().toString());
+        run.cluster().snapshotFilter = inMemory;
+
+        assertThat(check().objection()).isPresent();
+        assertThat(sessionOf(listing).callGuard.checkRollback(restart, server).objection())
+                .isEmpty();
+    }
+
+    @Test
     void whileAnotherServerIsDownItIsRolledBackOnlyIfItIsDownItself() {
         ServerName other = run.scenario().topology().backbone().voters().stream()
                 .map(ServerModel::name)
@@ -73,6 +101,17 @@ class RollbackGuardTest {
 
         run.cluster().snapshotFilter = snapshot -> without(snapshot, List.of(other, server));
         assertThat(check().objection()).isEmpty();
+    }
+
+    private static ApplySession sessionOf(Engine.Setup setup) {
+        return new ApplySession(
+                setup,
+                new Progress(),
+                Runnable::run,
+                blocked -> false,
+                new CopyVerification(setup),
+                new HaltWatch(setup),
+                List.of());
     }
 
     private Verdict check() {

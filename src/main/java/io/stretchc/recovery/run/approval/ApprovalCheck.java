@@ -423,6 +423,11 @@ public final class ApprovalCheck {
         return allowsFor(Allowance.ABANDON_UNLISTED_REPLICAS, stream);
     }
 
+    /** Returns whether the loss report says that a stream loses the messages that it has in memory. */
+    public boolean showsEmptying(StreamId stream) {
+        return lossesOf(stream).stream().anyMatch(LossEntry::isLostWithMemory);
+    }
+
     private static boolean stopsAllHolders(Step step, LossEntry loss) {
         return MemoryLosses.findStoppedServers(step.action()).containsAll(loss.survivors());
     }
@@ -435,7 +440,7 @@ public final class ApprovalCheck {
     private boolean mayEmpty(LossEntry loss, List<Step> stops, List<Step> pending, ClusterSnapshot snapshot) {
         return loss.messages() == 0
                 || stops.stream().noneMatch(step -> stopsAllHolders(step, loss))
-                || (lossesOf(loss.id()).stream().anyMatch(LossEntry::isLostWithMemory)
+                || (showsEmptying(loss.id())
                         && pending.stream()
                                 .anyMatch(step -> step.risk() == Risk.IRREVERSIBLE
                                         && stopsAllHolders(step, loss)

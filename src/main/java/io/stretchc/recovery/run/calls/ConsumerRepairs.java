@@ -23,6 +23,7 @@ import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.run.ElapsedTimer;
 import io.stretchc.recovery.run.Recorder;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.guard.RescaleGuard;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ScaleUp;
 import io.stretchc.release.ServerFact;
@@ -138,9 +139,8 @@ public final class ConsumerRepairs {
         ServerVersion version = snapshot.oldestVersion().orElse(ServerFact.SUPPORTED.since());
         return id.in(snapshot)
                 .filter(stream -> stream.config().hasLimitsRetention())
-                .filter(stream -> stream.members().stream()
-                        .allMatch(peer ->
-                                snapshot.ownClusterServers().stream().anyMatch(server -> peer.is(server.name()))))
+                .filter(stream -> RescaleGuard.countReachablePeers(stream, snapshot)
+                        == stream.members().size())
                 .map(stream -> wanted.replicas() == 0 ? stream.config().replicas() : wanted.replicas())
                 .filter(replicas -> ScaleUp.needsInterimReplicas(version, 1, replicas))
                 .isPresent();

@@ -94,10 +94,9 @@ final class ApprovalGuard {
                 && checkMessageEffects(step, watchdog, snapshot);
     }
 
-    /** Returns whether the approval covers that a step empties a memory stream. */
-    boolean allowsEmptying(LossEntry loss, Step step, ClusterSnapshot snapshot) {
-        var risks = new Risks(List.of(step), List.of(loss), List.of(), List.of());
-        return approval.findExcesses(risks, List.of(step), snapshot).isEmpty();
+    /** Returns whether a rollback may empty a memory stream. It always follows the restart that was approved. */
+    boolean allowsEmptyingAgain(StreamId stream) {
+        return approval.showsEmptying(stream);
     }
 
     /** A restart or a move can hide that the target of a later step was replaced, so that is checked before them. */

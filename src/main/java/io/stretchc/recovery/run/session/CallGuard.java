@@ -11,6 +11,7 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.guard.GrowthGuard;
 import io.stretchc.recovery.run.guard.ReplicaGuard;
+import io.stretchc.recovery.run.guard.RescaleGuard;
 import io.stretchc.recovery.simulate.RepairCheck;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
@@ -97,8 +98,8 @@ public record CallGuard(ApplySession session) {
             return Optional.of(Messages.format("another restart is unsafe while %s [is|are] down", down));
         }
         List<StreamId> emptied = findEmptiedStreams(step.action(), snapshot)
-                .filter(loss -> !session.approvalGuard.allowsEmptying(loss, step, snapshot))
                 .map(LossEntry::id)
+                .filter(stream -> !session.approvalGuard.allowsEmptyingAgain(stream))
                 .toList();
         return emptied.isEmpty()
                 ? Optional.empty()
@@ -160,6 +161,13 @@ public record CallGuard(ApplySession session) {
             return Optional.of("the meta leader may not know the new tags of a server yet");
         }
         try {
+            Optional<String> unsafeGrowth = new RescaleGuard(
+                            session.setup.cluster(),
+                            session.setup.topology().backbone().access().operator() != null)
+                    .findObjection(repair.action(), snapshot);
+            if (unsafeGrowth.isPresent()) {
+                return unsafeGrowth;
+            }
             Optional<String> undecided = checkReplicas(session.replicaGuard.forRepairAt(stalled), repair, snapshot);
             return undecided.isPresent() ? undecided : checkLimits(repair, /* isRetry= */ false, watchdog, snapshot);
         } catch (ApplyFailure | QueryFault e) {
