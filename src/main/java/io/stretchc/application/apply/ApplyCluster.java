@@ -11,6 +11,7 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.ServerPingMonitor;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.observe.deletions.HeardDeletions;
 import io.stretchc.cluster.observe.probe.HealthProbe;
 import io.stretchc.cluster.observe.probe.MetaBacklog;
 import io.stretchc.cluster.observe.probe.Observer;
@@ -82,6 +83,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     private final ApplyBackups backups;
     private final Needs needs;
     private final AtomicBoolean hasBegunWatching = new AtomicBoolean();
+    private final HeardDeletions deletions = new HeardDeletions();
     private final ApplyLock lock;
     private final DirectConnections direct = new DirectConnections();
     private final RemovalWatch removalWatch = new RemovalWatch(direct);
@@ -285,6 +287,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                     account(name);
                 } catch (QueryFault e) {
                     LOG.debug("Deletions in account {} are not watched: {}", name, e.getMessage());
+                    deletions.recordUnwatched(Set.of(name));
                 }
             }
         }
@@ -361,8 +364,13 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public synchronized List<ConsumerDeletion> consumerDeletions() {
-        return accounts == null ? List.of() : accounts.consumerDeletions();
+    public List<ConsumerDeletion> consumerDeletions() {
+        return deletions.all();
+    }
+
+    @Override
+    public Set<String> accountsWithUnheardDeletions() {
+        return deletions.unwatchedAccounts();
     }
 
     @Override
@@ -429,7 +437,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     public synchronized LiveAccounts accounts() throws QueryFault {
         LiveAccounts cached = accounts;
         if (cached == null) {
-            cached = new LiveAccounts(credentials());
+            cached = new LiveAccounts(credentials(), deletions);
             accounts = cached;
         }
         return cached;
@@ -518,6 +526,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
             accountConnections = accounts;
             accounts = null;
             credentials = null;
+            hasBegunWatching.set(false);
         }
         if (monitor != null) {
             monitor.close();

@@ -15,13 +15,12 @@ import java.util.List;
 
 /** Examines a live cluster for the defects that have a repair. A symptom counts only if further observations show it too. */
 record DefectSearch(LiveCluster cluster, ResolvedTopology topology) {
-    private static final int CONFIRMATIONS = 3;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     List<KnownDefect> find(ClusterSnapshot first) throws QueryFault {
         var lasting = new LastingSymptoms();
         List<Symptom> symptoms = lasting.update(first, findUndercounted(first));
-        for (int round = 0; round < CONFIRMATIONS && !symptoms.isEmpty(); round++) {
+        for (int round = 0; round < LastingSymptoms.CONFIRMATIONS && !symptoms.isEmpty(); round++) {
             cluster.system().pause(INTERVAL);
             ClusterSnapshot next = cluster.observe(LiveCluster.expected(topology));
             symptoms = lasting.update(next, findUndercounted(next));

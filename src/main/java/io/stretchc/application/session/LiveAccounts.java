@@ -4,11 +4,8 @@ import io.stretchc.backups.store.Accounts;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.deletions.ConsumerDeletions;
-import io.stretchc.cluster.observe.deletions.RequestedConsumerDeletions;
+import io.stretchc.cluster.observe.deletions.HeardDeletions;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ConsumerDeletion;
-import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Greetings;
@@ -23,12 +20,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,15 +38,21 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     private final TreeMap<String, Transfer> transfers = new TreeMap<>();
     private final Map<List<String>, Greetings> greetingsByUrls = new HashMap<>();
 
-    private final Map<String, ConsumerDeletions> deletions = new TreeMap<>();
+    private final HeardDeletions deletions;
     private final Set<String> watchedAccounts = new HashSet<>();
-    private final RequestedConsumerDeletions otherDeletions =
-            new RequestedConsumerDeletions(account -> !hasCredentials(account));
 
-    /** The connection to the system account that hears those; null until it is needed. */
+    /** The connection to the system account that hears the accounts without credentials; null until it is needed. */
     private @Nullable JnatsQuery otherDeletionsWatch;
 
+    private final SkippedAttempts watchBackoff = new SkippedAttempts();
+
     public LiveAccounts(ClusterConnectionSettings credentials) {
+        this(credentials, new HeardDeletions());
+    }
+
+    /** @param deletions receives what the watches hear */
+    public LiveAccounts(ClusterConnectionSettings credentials, HeardDeletions deletions) {
+        this.deletions = deletions;
         this.credentials = credentials;
     }
 
@@ -125,38 +126,34 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
         JnatsQuery query = connection(account);
         synchronized (this) {
             if (watchedAccounts.add(account)) {
-                query.watch(deletions.computeIfAbsent(account, ConsumerDeletions::new));
+                query.watch(deletions.inAccount(account));
             }
         }
     }
 
     /** Shows the watches which consumers exist. The system account watches the accounts without credentials. */
     public synchronized void identifyConsumers(ClusterSnapshot snapshot) {
-        otherDeletions.observe(snapshot);
-        if (otherDeletions.hasAccounts() && (otherDeletionsWatch == null || otherDeletionsWatch.isClosed())) {
-            watchOtherDeletions();
-        }
-        for (StreamState stream : snapshot.streams()) {
-            Optional.ofNullable(deletions.get(stream.account())).ifPresent(watch -> watch.observe(stream));
+        deletions.observe(snapshot, this::hasCredentials);
+        Set<String> others = deletions.withoutCredentials().accounts();
+        if (!others.isEmpty() && (otherDeletionsWatch == null || otherDeletionsWatch.isClosed())) {
+            watchOtherDeletions(others);
         }
     }
 
-    /** A rejected connection must not stop a failover. The next snapshot tries again. */
-    private void watchOtherDeletions() {
+    /** A rejected connection must not stop a failover. Each attempt delays a snapshot, so they become rarer. */
+    private void watchOtherDeletions(Set<String> accounts) {
+        if (!watchBackoff.permitsAttempt()) {
+            deletions.recordUnwatched(accounts);
+            return;
+        }
         try {
             otherDeletionsWatch = JnatsQuery.connectToSystemAccount(credentials, greetings(credentials.system()));
-            otherDeletionsWatch.watch(otherDeletions);
+            otherDeletionsWatch.watch(deletions.withoutCredentials());
         } catch (QueryFault e) {
             LOG.debug("Deletions in the accounts without credentials are not watched: {}", e.reason());
+            deletions.recordUnwatched(accounts);
+            watchBackoff.recordFailure();
         }
-    }
-
-    /** Returns the deletions that were confirmed in the {@linkplain #watchConsumerDeletions watched} accounts, or heard in others. */
-    public synchronized List<ConsumerDeletion> consumerDeletions() {
-        return Stream.concat(
-                        deletions.values().stream().flatMap(watch -> watch.confirmed().stream()),
-                        otherDeletions.accepted().stream())
-                .toList();
     }
 
     private JnatsQuery connection(String account) throws QueryFault {
@@ -214,6 +211,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
 
     @Override
     public synchronized void close() {
+        deletions.recordInterruption();
         for (CompletableFuture<JnatsQuery> query : queries.values()) {
             query.cancel(false); // connect() closes a connection that completes later
             if (!query.isCompletedExceptionally()) {

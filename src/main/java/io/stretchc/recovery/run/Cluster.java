@@ -19,6 +19,7 @@ import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The engine's access to the live cluster. Implementations must be thread-safe. */
 public interface Cluster {
@@ -109,6 +110,11 @@ public interface Cluster {
     /** Returns the deletions of consumers that were heard during this run, unless a client has created them again. */
     default List<ConsumerDeletion> consumerDeletions() {
         return List.of();
+    }
+
+    /** Returns the accounts in which the watch of those deletions has failed to connect during this run. */
+    default Set<String> accountsWithUnheardDeletions() {
+        return Set.of();
     }
 
     /** Reads what a running server serves. */

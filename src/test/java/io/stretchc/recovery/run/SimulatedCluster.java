@@ -121,6 +121,12 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** The number of restarts that were not interrupted while the server was down. */
     public int completedRestarts;
 
+    /** The accounts in which the watch of deletions cannot connect. */
+    public Set<String> unwatchedAccounts = Set.of();
+
+    /** The accounts to which the run has no connection. */
+    public Set<String> accountsWithoutCredentials = Set.of();
+
     /** The deletions by clients that the run has heard. */
     final List<ConsumerDeletion> consumerDeletions = new ArrayList<>();
 
@@ -403,6 +409,11 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     @Override
+    public Set<String> accountsWithUnheardDeletions() {
+        return unwatchedAccounts;
+    }
+
+    @Override
     public long metaBacklog(ServerState server) {
         return metaBacklog;
     }
@@ -462,7 +473,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     @Override
     public Optional<ClusterQuery> account(String name) {
         throwIfKilled();
-        return Optional.of(new Connection(name));
+        return accountsWithoutCredentials.contains(name) ? Optional.empty() : Optional.of(new Connection(name));
     }
 
     @Override

@@ -19,7 +19,9 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.repair.Examination;
 import io.stretchc.recovery.repair.defects.Defects;
+import io.stretchc.recovery.repair.defects.LastingSymptoms;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +60,20 @@ class StuckConsumersTest {
         run.runToEnd();
 
         assertThat(violationsOf(run)).singleElement(STRING).contains("IV210", "behind its leader");
+    }
+
+    @Test
+    void aConfirmedDefectOutlastsASnapshotThatCannotShowIt() {
+        ClusterSnapshot healthy = ClusterFixture.healthy().snapshot();
+        ClusterSnapshot lagging = StuckClusters.withFoo(healthy, StuckConsumersTest::withLaggingConsumer);
+        var symptoms = new LastingSymptoms();
+
+        assertThat(Stream.of(lagging, healthy)
+                        .map(snapshot -> symptoms.update(snapshot, List.of()).size()))
+                .containsExactly(1, 0);
+        assertThat(Stream.of(lagging, lagging, lagging, lagging, healthy, lagging, healthy, healthy, healthy)
+                        .map(snapshot -> symptoms.update(snapshot, List.of()).size()))
+                .containsExactly(1, 1, 1, 1, 1, 1, 1, 1, 0);
     }
 
     @Test

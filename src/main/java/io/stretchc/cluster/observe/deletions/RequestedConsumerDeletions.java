@@ -4,6 +4,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -13,17 +14,11 @@ import java.util.function.Predicate;
  * consumer that exists. Thread-safe.
  */
 public final class RequestedConsumerDeletions {
-    private final Predicate<String> isWatched;
     private final Map<String, ConsumerDeletions> accounts = new TreeMap<>();
     private boolean hasMetaLeader;
 
-    /** @param isWatched selects the accounts */
-    public RequestedConsumerDeletions(Predicate<String> isWatched) {
-        this.isWatched = isWatched;
-    }
-
-    /** Records which consumers later requests would delete. */
-    public synchronized void observe(ClusterSnapshot snapshot) {
+    /** Records which consumers later requests would delete in the watched accounts. */
+    public synchronized void observe(ClusterSnapshot snapshot, Predicate<String> isWatched) {
         hasMetaLeader = snapshot.meta().live().leader() != null;
         snapshot.streams().stream()
                 .filter(stream -> isWatched.test(stream.account()))
@@ -31,9 +26,9 @@ public final class RequestedConsumerDeletions {
                         .observe(stream));
     }
 
-    /** Returns whether a snapshot has shown a stream in one of the accounts. */
-    public synchronized boolean hasAccounts() {
-        return !accounts.isEmpty();
+    /** Returns the watched accounts in which a snapshot has shown a stream. */
+    public synchronized Set<String> accounts() {
+        return Set.copyOf(accounts.keySet());
     }
 
     /**

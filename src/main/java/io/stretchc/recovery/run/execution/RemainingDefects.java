@@ -32,6 +32,11 @@ final class RemainingDefects {
         }
     }
 
+    /** Returns whether the next snapshots may show that a violation has ended. */
+    boolean mayBeClearing() {
+        return symptoms.mayBeClearing();
+    }
+
     private static String describe(Symptom symptom) {
         String wayOut = symptom.remedy().isEmpty() ? "" : " `stretchc status` shows the commands that repair it.";
         return symptom.invariant()

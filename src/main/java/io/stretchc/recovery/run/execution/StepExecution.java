@@ -522,8 +522,8 @@ public final class StepExecution {
             watchdog.checkObstacles(snapshot, callStatus());
             return;
         }
-        boolean hasWaitedEnough =
-                watchdog.hasTimedOut() || sinceViolationsChanged.exceeds(UNCHANGED_VIOLATIONS_TIMEOUT);
+        boolean hasWaitedEnough = watchdog.hasTimedOut()
+                || (sinceViolationsChanged.exceeds(UNCHANGED_VIOLATIONS_TIMEOUT) && !remainingDefects.mayBeClearing());
         if (!violations.isEmpty() && !hasWaitedEnough) {
             watchdog.checkObstacles(snapshot, callStatus());
             if (isSuccessorSearchDue()) {
@@ -547,11 +547,11 @@ public final class StepExecution {
             warnings.add("Warning: " + cause + " `stretchc status` shows what to do.");
         }
         violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
-        session.brokenInvariants.addAll(session.haltWatch.findViolations(snapshot));
+        session.brokenInvariants.addAll(session.haltWatch.findViolations(session.plan(), snapshot));
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         NewlyHaltedStreams.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.copies.describeWarnings(snapshot));
-        new ReturnedConsumers(session).describeUnchecked(snapshot).ifPresent(warnings::add);
+        warnings.addAll(new ReturnedConsumers(session).describeWarnings(snapshot));
         session.poller.recordActivity();
         warnings.addAll(recreated.describeEmpty(snapshot));
         warnings.addAll(session.abandonedStreams.saveConfigurations(snapshot));

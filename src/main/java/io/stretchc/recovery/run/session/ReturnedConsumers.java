@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -81,24 +82,46 @@ public record ReturnedConsumers(ApplySession session) {
      * than a deletion, so the consumer's leader is asked, or without credentials a later snapshot.
      */
     private void addHeard(ClusterSnapshot snapshot, Map<String, String> violations) throws QueryFault {
-        List<ConsumerDeletion> candidates = Stream.concat(
-                        session.setup.cluster().consumerDeletions().stream(),
-                        session.progress.earlierConsumerDeletions().stream())
-                .filter(deletion -> deletion.isContradictedBy(snapshot))
-                .toList();
+        List<ConsumerDeletion> candidates = findCandidates(snapshot);
         ClusterSnapshot later =
                 candidates.isEmpty() ? snapshot : session.setup.cluster().look();
         for (ConsumerDeletion deletion : candidates) {
-            boolean hasCredentials =
-                    session.setup.cluster().account(deletion.account()).isPresent();
-            Outcome outcome = hasCredentials ? readOutcome(deletion) : deletion.outcomeIn(later);
-            if (outcome == Outcome.BACK_UNUSED || (outcome == Outcome.BACK_IN_USE && deletion.isFollowed())) {
+            boolean isConfirmed = isConfirmed(deletion);
+            Outcome outcome = isConfirmed ? readOutcome(deletion) : deletion.outcomeIn(later);
+            if (outcome == Outcome.BACK_UNUSED
+                    || (outcome == Outcome.BACK_IN_USE && isConfirmed && deletion.isFollowed())) {
                 violations.put(
                         subjectOf(streamOf(deletion), deletion.consumer()),
-                        (hasCredentials ? CONFIRMED_DELETION : REQUESTED_DELETION)
+                        (isConfirmed ? CONFIRMED_DELETION : REQUESTED_DELETION)
                                 + ConsumerReturnChecks.describeRemoval(deletion.stream(), deletion.consumer()));
             }
         }
+    }
+
+    /**
+     * A mere request can have been lost, so it counts only in a stream that is reassigned. The journal has those of the
+     * plans that this one succeeds.
+     */
+    private List<ConsumerDeletion> findCandidates(ClusterSnapshot snapshot) throws QueryFault {
+        Set<StreamId> reassigned = ReassignedStreams.of(session.plan());
+        var candidates = new ArrayList<ConsumerDeletion>();
+        for (ConsumerDeletion deletion : session.setup.cluster().consumerDeletions()) {
+            if (deletion.isContradictedBy(snapshot)
+                    && (reassigned.contains(streamOf(deletion))
+                            || session.progress.hasRecorded(deletion)
+                            || isConfirmed(deletion))) {
+                candidates.add(deletion);
+            }
+        }
+        session.progress.earlierConsumerDeletions().stream()
+                .filter(deletion -> deletion.isContradictedBy(snapshot))
+                .forEach(candidates::add);
+        return candidates;
+    }
+
+    /** Only a connection to the account hears the response to a deletion. */
+    private boolean isConfirmed(ConsumerDeletion deletion) throws QueryFault {
+        return session.setup.cluster().account(deletion.account()).isPresent();
     }
 
     private void addProbed(ClusterSnapshot snapshot, Map<String, String> violations) throws QueryFault {
@@ -120,8 +143,46 @@ public record ReturnedConsumers(ApplySession session) {
         }
     }
 
+    /** Says what the verification cannot decide. */
+    public List<String> describeWarnings(ClusterSnapshot snapshot) {
+        return Stream.of(describeUsed(snapshot), describeUnwatched(), describeUnchecked(snapshot))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Names the consumers that are in use after a mere request for their deletion. */
+    private Optional<String> describeUsed(ClusterSnapshot snapshot) {
+        var used = new TreeSet<String>();
+        try {
+            for (ConsumerDeletion deletion : findCandidates(snapshot)) {
+                if (deletion.isFollowed()
+                        && deletion.outcomeIn(snapshot) == Outcome.BACK_IN_USE
+                        && !isConfirmed(deletion)) {
+                    used.add(session.plan().displayName(streamOf(deletion)) + "/" + deletion.consumer());
+                }
+            }
+        } catch (QueryFault e) {
+            return Optional.empty(); // Only an account with credentials can fail, which is a violation.
+        }
+        return used.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
+                        Warning: %s [is|are] in use, although a client requested [its|their] deletion while this plan ran.
+                        nats-server has lost the request, or undone it; see `stretchc explain IV411`.""", used));
+    }
+
+    private Optional<String> describeUnwatched() {
+        Set<String> accounts = session.setup.cluster().accountsWithUnheardDeletions();
+        List<String> streams = ReassignedStreams.of(session.plan()).stream()
+                .filter(stream -> accounts.contains(stream.account()))
+                .map(session.plan()::displayName)
+                .sorted()
+                .toList();
+        return streams.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
+                        Not checked: whether a deleted consumer of %s has come back. The connection that hears
+                        deletions could not be opened; see `stretchc explain IV411`.""", streams));
+    }
+
     /** Names the consumers that can have come back unheard, because an earlier run was interrupted. */
-    public Optional<String> describeUnchecked(ClusterSnapshot snapshot) {
+    private Optional<String> describeUnchecked(ClusterSnapshot snapshot) {
         Set<StreamId> reassigned = session.progress.runs() > 1 ? ReassignedStreams.of(session.plan()) : Set.of();
         var declared = new DeclaredStreamIndex(session.setup.topology());
         List<String> unused = snapshot.streams().stream()

@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.HaltedStream;
 import io.stretchc.cluster.status.HaltedStreamAdvice;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
@@ -15,6 +16,7 @@ import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -61,28 +63,47 @@ public final class HaltWatch {
         }
     }
 
-    /** Returns a violation for each halted stream that the approved plan was to change or restore. */
-    public List<String> findViolations(ClusterSnapshot snapshot) {
+    /**
+     * Returns a violation for each stream without a leader that the approved plan was to change or restore, if it has halted
+     * or a successor has given it up. The verification of that successor expects nothing of it.
+     */
+    public List<String> findViolations(Plan inEffect, ClusterSnapshot snapshot) {
         List<StreamId> suspects = plan.steps().stream()
                 .flatMap(step -> Stream.ofNullable(step.action().stream()))
                 .distinct()
-                .filter(stream -> mayHaveHalted(stream, snapshot))
+                .filter(stream -> lacksLeader(stream, snapshot))
                 .toList();
-        Set<StreamId> found = suspects.isEmpty() ? Set.of() : findHalted(snapshot);
+        Set<StreamId> found =
+                suspects.stream().anyMatch(stream -> mayHaveHalted(stream, snapshot)) ? findHalted(snapshot) : Set.of();
         return suspects.stream()
-                .filter(found::contains)
-                .map(stream -> Invariant.IV204.describeViolation(
-                        "stream " + plan.displayName(stream),
-                        Messages.format(
-                                "It has halted. %s `stretchc status` shows the repair.", HaltedStreamAdvice.CAUSE)))
+                .filter(stream -> found.contains(stream) || (givesUp(inEffect, stream) && !givesUp(plan, stream)))
+                .map(
+                        stream -> Invariant.IV204.describeViolation(
+                                "stream " + plan.displayName(stream),
+                                found.contains(stream)
+                                        ? Messages.format(
+                                                "It has halted. %s `stretchc status` shows the repair.",
+                                                HaltedStreamAdvice.CAUSE)
+                                        : "It has no leader, and the rest of the plan could not restore it. `stretchc status` shows what to do."))
                 .toList();
     }
 
+    private static boolean givesUp(Plan plan, StreamId stream) {
+        return plan.streamsLeftToOwners().get(stream) == OwnerTask.State.UNAVAILABLE;
+    }
+
+    /** Replicas stop at a write error from 2.14 on. The request holds up the engine, so older servers are not asked. */
     private static boolean mayHaveHalted(StreamId stream, ClusterSnapshot snapshot) {
         return snapshot.meta().live().leader() != null
-                && stream.in(snapshot)
-                        .filter(state -> state.live().leader() == null)
-                        .isPresent();
+                && lacksLeader(stream, snapshot)
+                && snapshot.ownClusterServers().stream()
+                        .anyMatch(server -> ServerFact.API_LEVEL_4.isTrueFor(server.version()));
+    }
+
+    private static boolean lacksLeader(StreamId stream, ClusterSnapshot snapshot) {
+        return stream.in(snapshot)
+                .filter(state -> state.live().leader() == null)
+                .isPresent();
     }
 
     private Set<StreamId> findHalted(ClusterSnapshot snapshot) {

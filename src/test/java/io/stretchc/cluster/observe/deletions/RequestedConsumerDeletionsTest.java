@@ -15,7 +15,7 @@ class RequestedConsumerDeletionsTest {
     private static final String DELETE = "$JS.API.CONSUMER.DELETE.foo.dur";
     private static final String APP = "{\"acc\":\"APP\"}";
 
-    private final RequestedConsumerDeletions deletions = new RequestedConsumerDeletions("APP"::equals);
+    private final RequestedConsumerDeletions deletions = new RequestedConsumerDeletions();
 
     @Test
     void aRequestCountsUntilAClientCreatesTheConsumerAgain() {
@@ -55,6 +55,6 @@ class RequestedConsumerDeletionsTest {
         StreamState foo = snapshot.stream("APP", "foo").orElseThrow();
         StreamState identified =
                 foo.with(foo.members(), List.of(foo.consumers().get(0).createdAt(CREATED)), foo.live());
-        deletions.observe(snapshot.with(snapshot.servers(), snapshot.meta(), List.of(identified)));
+        deletions.observe(snapshot.with(snapshot.servers(), snapshot.meta(), List.of(identified)), "APP"::equals);
     }
 }

@@ -8,7 +8,9 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.run.ReturnedConsumerRun;
 import io.stretchc.recovery.run.SimulatedRun;
+import io.stretchc.recovery.steps.Step;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReturnedConsumersTest {
@@ -71,6 +73,30 @@ class ReturnedConsumersTest {
 
         assertThat(returned.deletionRequests).isZero();
         assertThat(violationsOf(returned)).singleElement(STRING).contains(REMOVAL);
+    }
+
+    @Test
+    void withoutCredentialsAConsumerInUseIsOnlyAWarning() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.waitingPulls = 1;
+        List<Step> steps = returned.run.scenario().plan().steps();
+        returned.run.runUntil(steps.get(steps.size() - 2).id().toString());
+        returned.run.cluster().accountsWithoutCredentials = Set.of("APP");
+
+        returned.run.runToEnd();
+
+        assertThat(violationsOf(returned)).isEmpty();
+        assertThat(returned.run.printedLines).anyMatch(line -> line.contains("`APP/foo/session` is in use"));
+    }
+
+    @Test
+    void theVerificationSaysThatNoDeletionWasHeard() throws Exception {
+        var run = SimulatedRun.of("recover", "2.10.27");
+        run.cluster().unwatchedAccounts = Set.of("APP");
+
+        run.runToEnd();
+
+        assertThat(run.printedLines).anyMatch(line -> line.contains("Not checked: whether a deleted consumer of"));
     }
 
     @Test
