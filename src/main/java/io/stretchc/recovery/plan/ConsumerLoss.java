@@ -73,6 +73,9 @@ public record ConsumerLoss(
         /** It keeps its position, but can skip messages that a new replica of its interest stream has discarded. */
         @JsonProperty("may_skip")
         MAY_SKIP,
+        /** It is reset to its deliver policy only if it has no leader or lags while its stream gets new peers. */
+        @JsonProperty("may_reset")
+        MAY_RESET,
         /** The consumer keeps its position, but delivers nothing until its servers are back. */
         @JsonProperty("waits")
         WAITS;

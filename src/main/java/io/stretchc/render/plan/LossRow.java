@@ -171,6 +171,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
             case KEPT -> row(loss, Severity.PARTIAL_LOSS, "recent acks", "quorum lost");
             case MAY_SKIP ->
                 row(loss, Severity.PARTIAL_LOSS, "unconsumed messages", "new replica of an interest stream");
+            case MAY_RESET -> row(loss, Severity.PARTIAL_LOSS, "position", "reset if it stays without a leader");
             case WAITS -> row(loss, Severity.UNAVAILABLE, "none if its servers rejoin", "no delivery until then");
         };
         return new LossRow(

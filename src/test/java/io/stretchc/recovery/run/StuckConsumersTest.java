@@ -13,10 +13,12 @@ import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.repair.Examination;
 import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.repair.defects.LastingSymptoms;
@@ -43,6 +45,15 @@ class StuckConsumersTest {
 
         assertThat(run.printedLines).anyMatch(line -> line.contains("writes come first"));
         assertThat(violationsOf(run)).isNotEmpty().allMatch(violation -> violation.contains("IV210"));
+    }
+
+    @Test
+    void aConsumerThatAFailoverMayStopWaitingForIsDataAtRisk() {
+        ClusterFixture cluster = Tenants.lostSite("2.10.27");
+
+        assertThat(Tenants.plan(cluster, new Scenario.Recover(Tenants.US)).consumers())
+                .anyMatch(loss ->
+                        loss.account().equals(Tenants.SHOP) && loss.outcome() == ConsumerLoss.Outcome.MAY_RESET);
     }
 
     @Test

@@ -159,7 +159,8 @@ final class ConsumerLosses {
             case GOES_BACK ->
                 "Messages acknowledged after the backup may be redelivered, because consumers are"
                         + " restored at their positions in the backup. Consumers created after the backup are lost.";
-            case DELETED, MAY_SKIP -> throw new IllegalArgumentException(outcome + " is no result of an outage");
+            case DELETED, MAY_SKIP, MAY_RESET ->
+                throw new IllegalArgumentException(outcome + " is no result of an outage");
             case WAITS -> Messages.format("""
                 Delivery pauses until %s [is|are] back, then resumes from the same position.""", namesOrPlaceholder(unreachable));
         };

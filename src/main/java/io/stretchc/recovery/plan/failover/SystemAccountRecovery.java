@@ -1,7 +1,10 @@
 package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StreamSteps;
@@ -11,15 +14,16 @@ import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
-import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -46,7 +50,7 @@ final class SystemAccountRecovery {
 
     private Optional<ServerName> metaLeader = Optional.empty();
     private boolean restoresWritesByRemovals;
-    private boolean awaitsConsumers;
+    private final Set<StreamAssessment> awaitedStreams = new HashSet<>();
 
     SystemAccountRecovery(
             PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order) {
@@ -264,11 +268,20 @@ final class SystemAccountRecovery {
                 steps.awaitNewPeers(stream, replicas, isRefilled(stream) ? gone : List.of())
                         .addWithReason("The new replica must have the messages before the next lost peer is"
                                 + " replaced, or empty replicas could elect a leader.");
-                if (!awaitsConsumers && stream.state().consumers().stream().anyMatch(ConsumerState::durable)) {
-                    awaitsConsumers = true;
-                    findings.warn(new ConsumerWarning.StuckConsumersMayBeReset());
+                if (awaitedStreams.add(stream)) {
+                    listAwaitedConsumers(stream.state());
                 }
             }
+        }
+    }
+
+    private void listAwaitedConsumers(StreamState stream) {
+        List<ConsumerState> durable =
+                stream.consumers().stream().filter(ConsumerState::durable).toList();
+        if (!durable.isEmpty()) {
+            findings.addLoss(ConsumerLoss.of(stream, durable, ConsumerLoss.Outcome.MAY_RESET, Messages.format("""
+                    Between two removals, `apply` waits up to 30 s for the consumers of a stream that it cannot update. One
+                    that has no leader or lags by then can be reset to its deliver policy.""")));
         }
     }
 

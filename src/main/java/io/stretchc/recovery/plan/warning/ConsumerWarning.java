@@ -36,15 +36,6 @@ public sealed interface ConsumerWarning extends PlanWarning {
         }
     }
 
-    record StuckConsumersMayBeReset() implements ConsumerWarning {
-        @Override
-        public String text() {
-            return Messages.format("""
-                Between two removals, `apply` waits up to 30 s for the consumers of the streams that it cannot update. One
-                that has no leader or lags by then can be reset to its deliver policy.""");
-        }
-    }
-
     record ConsumersMayRedeliver() implements ConsumerWarning {
         @Override
         public String text() {

@@ -479,6 +479,7 @@ public final class ApprovalCheck {
             case DELETED -> shown.contains(consumer);
             case LOST -> shown.contains(consumer) || losesAllMessages(stream) || mayBeUnnamed.test(stream, consumer);
             case GOES_BACK -> !shown.isEmpty() || lossesOf(stream).stream().anyMatch(loss -> loss.backup() != null);
+            case MAY_RESET -> !shown.isEmpty() || losesAllMessages(stream) || mayBeUnnamed.test(stream, consumer);
             case MAY_SKIP ->
                 !shown.isEmpty() || losesAllMessages(stream) || allowsFor(Allowance.REPLICATE_INTEREST_STREAMS, stream);
         };
