@@ -96,6 +96,11 @@ public final class StreamRequest {
         return JsonText.toLine(config);
     }
 
+    /** Returns a stream's configuration without a placement. Such an update moves nothing. */
+    public static String withoutPlacement(String config) {
+        return JsonText.toLine(parse(config).<ObjectNode>without("placement"));
+    }
+
     /** Returns a stream's configuration whose placement names this cluster; unchanged for null. */
     public static String withCluster(String currentConfig, @Nullable String cluster) {
         if (cluster == null) {

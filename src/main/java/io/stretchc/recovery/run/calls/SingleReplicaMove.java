@@ -11,6 +11,7 @@ import io.stretchc.cluster.observe.monitoring.ServerReplyParser;
 import io.stretchc.cluster.observe.monitoring.StreamReport;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Sends the request that moves a stream with one replica, so that an empty peer cannot become its leader.
@@ -64,30 +66,42 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
     }
 
     /**
-     * Sends an update with a new placement. A cancellation removes a placement that the holder does not match, which the
-     * preconditions of a step do not expect, so the request is repeated here.
+     * Sends an update with a new placement. The same placement again would move nothing, so it is removed after each
+     * cancellation. The preconditions of a step do not expect that, so the request is repeated here.
      */
     Reply update(String subject, String config) throws QueryFault {
-        return send(stream.account(), subject, config, MAX_ATTEMPTS)
-                .map(Response::toReply)
-                .orElseGet(this::giveUp);
-    }
-
-    /** Sends a request of the system account. That cannot restore a placement, so the run stops if one was removed. */
-    Reply moveReplica(String subject, String payload, Function<Response, Reply> toReply) throws QueryFault {
-        int attempts = Tag.matches(holder.tags(), placementTags) ? MAX_ATTEMPTS : 1;
-        return send(SYSTEM_ACCOUNT, subject, payload, attempts).map(toReply).orElseGet(this::giveUp);
-    }
-
-    /** Returns an empty result if every attempt was cancelled. */
-    private Optional<Response> send(String account, String subject, String payload, int attempts) throws QueryFault {
-        for (int attempt = 0; attempt < attempts; attempt++) {
-            Response response = api.request(account, subject, payload, ELECTION_TIME);
-            if (!response.isUnanswered() || hasHolderTakenLead() || !cancel()) {
-                return Optional.of(response);
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Optional<Response> response = send(stream.account(), subject, config);
+            if (response.isPresent()) {
+                return response.get().toReply();
             }
+            var unused = api.request(stream.account(), subject, StreamRequest.withoutPlacement(config), CATCH_UP_TIME);
         }
-        return Optional.empty();
+        return giveUp();
+    }
+
+    /** Sends a request of the system account. A cancellation removes a placement that the holder does not match. */
+    Reply moveReplica(String subject, String payload, Function<Response, Reply> toReply) throws QueryFault {
+        Optional<Response> response = send(SYSTEM_ACCOUNT, subject, payload);
+        if (response.isPresent()) {
+            return toReply.apply(response.get());
+        }
+        return hasKeptPlacement()
+                ? Reply.transientFailure(
+                        Messages.format("cancelled, because `%s` was slow to take the lead", holder.name()))
+                : giveUp();
+    }
+
+    private boolean hasKeptPlacement() throws QueryFault {
+        return Tag.matches(holder.tags(), placementTags)
+                || holderConfirms(report -> report.config().placementTags().equals(placementTags));
+    }
+
+    /** Returns an empty result if the move was cancelled. */
+    private Optional<Response> send(String account, String subject, String payload) throws QueryFault {
+        Response response = api.request(account, subject, payload, ELECTION_TIME);
+        boolean isCancelled = response.isUnanswered() && !hasHolderTakenLead() && cancel();
+        return isCancelled ? Optional.empty() : Optional.of(response);
     }
 
     private Reply giveUp() {
@@ -102,7 +116,13 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
                 Create a new plan when that server is less busy.""", stream, holder.name(), placement));
     }
 
+    /** A holder without the stream has led it too: the move has ended. */
     private boolean hasHolderTakenLead() throws QueryFault {
+        return holderConfirms(report -> report.isLeader() && report.members().size() > 1);
+    }
+
+    /** Returns whether the holder responds, and reports nothing about the stream that fails a test. */
+    private boolean holderConfirms(Predicate<StreamReport> test) throws QueryFault {
         String request =
                 JszPager.streamsOf(new TreeSet<>(Set.of(stream.account()))).toString();
         if (!(ServerReplyParser.request(api.cluster().system(), holder, "JSZ", request, REPORT_TIMEOUT)
@@ -111,13 +131,16 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
         }
         var reports = new ArrayList<StreamReport>();
         try {
-            JszParser.parse(new StringReader(answer.text()), holder.name(), reports::add);
+            if (!JszParser.parse(new StringReader(answer.text()), holder.name(), reports::add)
+                    .has("data")) {
+                return false;
+            }
         } catch (IOException e) {
             return false;
         }
         return reports.stream()
                 .filter(report -> stream.equals(new StreamId(report.account(), report.name())))
-                .anyMatch(report -> report.isLeader() && report.members().size() > 1);
+                .allMatch(test);
     }
 
     /** Returns false if there is no move to cancel: it has ended, or never began. */

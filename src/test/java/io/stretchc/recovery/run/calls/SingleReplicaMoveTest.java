@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The holder is {@code emea_1}, which has the tag {@code ha:1}. It never responds to the request for the move. */
@@ -26,9 +27,13 @@ final class SingleReplicaMoveTest {
     void anUpdateIsRepeatedAfterEachCancellationAndThenGivenUp() throws QueryFault {
         var servers = new StalledHolder(CANCELLED);
 
-        Call.Reply reply = moveOn(servers, "ha:1").update("update", "{}");
+        Call.Reply reply = moveOn(servers, "ha:1").update("update", "{\"placement\":{\"cluster\":\"B\"}}");
 
-        assertThat(servers.requests).containsExactly("update", "cancel", "update", "cancel", "update", "cancel");
+        List<String> attempt = List.of("update {\"placement\":{\"cluster\":\"B\"}}", "cancel", "update {}");
+        assertThat(servers.requests)
+                .containsExactlyElementsOf(Stream.of(attempt, attempt, attempt)
+                        .flatMap(List::stream)
+                        .toList());
         assertThat(reply.isRefusal()).isTrue();
         assertThat(reply.text()).contains("`emea_1`", "`ha:1`");
     }
@@ -39,7 +44,7 @@ final class SingleReplicaMoveTest {
 
         Call.Reply reply = moveOn(servers, "other").moveReplica("move", "{}", Response::toToleratedReply);
 
-        assertThat(servers.requests).containsExactly("move", "cancel");
+        assertThat(servers.requests).containsExactly("move {}", "cancel");
         assertThat(reply.isRefusal()).isTrue();
         assertThat(reply.text()).contains("`other`");
     }
@@ -50,7 +55,7 @@ final class SingleReplicaMoveTest {
 
         Call.Reply reply = moveOn(servers, "ha:1").moveReplica("move", "{}", Response::toToleratedReply);
 
-        assertThat(servers.requests).containsExactly("move", "cancel");
+        assertThat(servers.requests).containsExactly("move {}", "cancel");
         assertThat(reply.mayHaveSucceeded()).isTrue();
     }
 
@@ -77,7 +82,7 @@ final class SingleReplicaMoveTest {
                 return new Reply.Answer(cancellationReply);
             }
             if (!subject.endsWith(".JSZ")) {
-                requests.add(subject);
+                requests.add(subject + " " + payload);
             }
             return new Reply.TimedOut();
         }
