@@ -112,6 +112,8 @@ public enum ServerFact {
     SCALE_UP_KEEPS_LEADER,
     /** A change of the replicas of a stream is first noted as desired, and then applied step by step. */
     GROUP_CHANGES_DESIRED,
+    /** A replica stops at an entry that it cannot write, and HEALTHZ has the error. */
+    WRITE_ERRORS_STOP_REPLICAS,
     /** A server that leads a stream leaves a change to the servers that apply it step by step. */
     DESIRED_GROUPS_RESPECTED,
     /** A consumer that is created during the move of its stream can keep that move from ending. */

@@ -66,6 +66,7 @@ class ServerFactTest {
         COPYING_SURVIVES_SHRINKING   2.8.99  | 2.9.0 -- 2.10.14 | 2.10.15 -- 2.14.99 | 2.15.0
         SCALE_UP_KEEPS_LEADER        2.14.7  | 2.14.8 -- 2.14.99 | 2.15.0 -- 2.15.0 | 2.15.1
         GROUP_CHANGES_DESIRED        2.14.99 | 2.15.0
+        WRITE_ERRORS_STOP_REPLICAS   2.13.99 | 2.14.0
         DESIRED_GROUPS_RESPECTED     2.14.6  | 2.14.7
         NEW_CONSUMERS_BLOCK_MOVES    2.8.99  | 2.9.0 -- 2.14.99 | 2.15.0
         DELETED_CONSUMERS_RETURN     2.8.99  | 2.9.0 -- 2.14.99 | 2.15.0

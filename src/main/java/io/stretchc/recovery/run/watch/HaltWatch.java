@@ -97,7 +97,7 @@ public final class HaltWatch {
         return snapshot.meta().live().leader() != null
                 && lacksLeader(stream, snapshot)
                 && snapshot.ownClusterServers().stream()
-                        .anyMatch(server -> ServerFact.API_LEVEL_4.isTrueFor(server.version()));
+                        .anyMatch(server -> ServerFact.WRITE_ERRORS_STOP_REPLICAS.isTrueFor(server.version()));
     }
 
     private static boolean lacksLeader(StreamId stream, ClusterSnapshot snapshot) {
