@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,8 @@ final class ReplayCommandIT {
             streams:
               - { name: ORDERS, account: APP, subjects: ["orders.>"], replicas: 1 }
               - { kv: SETTINGS, account: APP, replicas: 1 }
+              - { name: EVENTS, account: APP, subjects: [events], replicas: 1, republish: { src: events, dest: copies } }
+              - { name: COPIES, account: APP, subjects: [copies, notes], replicas: 1, max_msgs: 1 }
             """;
 
     private final Map<String, RealServer> servers = new TreeMap<>();
@@ -105,8 +108,8 @@ final class ReplayCommandIT {
                 TestClient west = connect("west")) {
             west.connection().keyValue("SETTINGS").put("colour", "newer");
             assertThat(planAndApply().err())
-                    .contains("stretchc replay " + path("shop.yaml"))
-                    .doesNotContain("nats stream rm");
+                    .doesNotContain("nats stream rm")
+                    .containsPattern("(?m)stretchc replay " + Pattern.quote(path("shop.yaml")) + "$");
             removeMetadata(east, "ORDERS_TAIL_1");
 
             CommandRun unapproved = run("replay", path("shop.yaml"));
@@ -165,12 +168,74 @@ final class ReplayCommandIT {
         }
     }
 
+    @Test
+    void streamWaitsForARefusedOneThatRepublishesToIt() throws Exception {
+        stop("west");
+        try (TestClient east = connect("east")) {
+            publishWithId(east, "events", "unmirrored");
+            await().until(() -> lastSequenceOfCopies(east) == 1);
+        }
+        failOverAndRejoin();
+        try (TestClient west = connect("west")) {
+            west.connection().jetStreamManagement().deleteMessage("EVENTS", publishWithId(west, "events", "removed"));
+            await().until(() -> lastSequenceOfCopies(west) == 1);
+
+            CommandRun refused = run("replay", path("shop.yaml"), "--yes");
+
+            assertThat(refused.code()).as("%s", refused).isEqualTo(ExitCode.REFUSED.number());
+            assertThat(lastSequenceOfCopies(west)).isEqualTo(1);
+        }
+    }
+
+    /** The replay of EVENTS evicts the repeated note after the preview has found it. */
+    @Test
+    void copyThatIsRemovedAfterThePreviewIsNotStoredAgain() throws Exception {
+        stop("west");
+        try (TestClient east = connect("east")) {
+            publishWithId(east, "events", "unmirrored");
+            await().until(() -> lastSequenceOfCopies(east) == 1);
+            publishWithId(east, "notes", "repeated");
+        }
+        failOverAndRejoin();
+        try (TestClient west = connect("west")) {
+            publishWithId(west, "notes", "repeated");
+
+            CommandRun partial = run("replay", path("shop.yaml"), "--yes");
+
+            assertThat(partial.code()).as("%s", partial).isEqualTo(ExitCode.DIFFERENT.number());
+            assertThat(partial.err()).contains("cannot replay `APP/COPIES_TAIL_1`");
+        }
+    }
+
+    private void failOverAndRejoin() throws Exception {
+        stop("east");
+        start("west");
+        succeed("plan", path("shop.yaml"), "--lost", "east", "-o", path("plan.yaml"));
+        succeed(apply("--attest-lost", "east", "--reason", "stopped"));
+        start("east");
+        declarePrimary("west");
+        planAndApply();
+    }
+
+    private static long lastSequenceOfCopies(TestClient site) throws Exception {
+        return site.connection()
+                .jetStreamManagement()
+                .getStreamInfo("COPIES")
+                .getStreamState()
+                .getLastSequence();
+    }
+
     @CanIgnoreReturnValue
     private static long publishWithId(TestClient site, String text) throws Exception {
+        return publishWithId(site, "orders.new", text);
+    }
+
+    @CanIgnoreReturnValue
+    private static long publishWithId(TestClient site, String subject, String text) throws Exception {
         PublishOptions options = PublishOptions.builder().messageId(text).build();
         return site.connection()
                 .jetStream()
-                .publish("orders.new", text.getBytes(UTF_8), options)
+                .publish(subject, text.getBytes(UTF_8), options)
                 .getSeqno();
     }
 

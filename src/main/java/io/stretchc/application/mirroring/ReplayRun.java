@@ -98,28 +98,21 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
         var republishing = new Republishing(advice.state(), advice.primary());
         List<SavedTail> all = SavedTail.findAll(advice.state());
         List<SavedTail> selected = select(all);
-        List<SavedTail> unselected =
-                all.stream().filter(tail -> !selected.contains(tail)).toList();
+        var omitted = new ArrayList<>(all);
+        omitted.removeAll(selected);
         for (SavedTail tail : republishing.sortForReplay(selected)) {
             Optional<String> obstacle = advice.findObstacle(tail);
             if (tail.state() == SavedTail.ReplayState.COMPLETE) {
                 print(advice.deletionOf(tail));
             } else if (obstacle.isPresent()) {
                 console.printError(Messages.format("cannot replay `%s`\n\n%s", tail.tail(), obstacle.get()));
+                omitted.add(tail);
                 isIncomplete = true;
             } else {
                 Replay replay = prepare(connections, advice.primary(), tail);
                 ReplayReport preview = replay.preview();
-                SequenceSet placeholders = new Promotions(advice.state(), advice.primary(), connections.history())
-                        .findPlaceholders(advice.state()
-                                .find(advice.primary(), tail.stream())
-                                .orElseThrow());
-                Optional<String> risk = findRiskOfDuplicates(
-                        replay, preview, placeholders, republishing.findUnfinishedSender(tail, unselected));
-                if (risk.isPresent()) {
-                    console.printError(Messages.format(
-                            "cannot replay `%s`: messages could arrive twice\n\n%s To accept duplicates, add `--allow-duplicates`.",
-                            tail.tail(), risk.get()));
+                if (refuses(connections, advice, tail, replay, preview, omitted)) {
+                    omitted.add(tail);
                     isIncomplete = true;
                     continue;
                 }
@@ -137,7 +130,31 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
             return ExitCode.OK;
         }
         obtainApproval(toPublish, advice.primary());
-        return replay(connections, advice, replayable) && !isIncomplete ? ExitCode.OK : ExitCode.DIFFERENT;
+        return replay(connections, advice, replayable, omitted) && !isIncomplete ? ExitCode.OK : ExitCode.DIFFERENT;
+    }
+
+    /**
+     * Returns whether messages of a tail could arrive twice, and prints why.
+     *
+     * @param omitted the tails that this run does not replay
+     */
+    private boolean refuses(
+            SiteConnections connections,
+            TailReplay advice,
+            SavedTail tail,
+            Replay replay,
+            ReplayReport preview,
+            List<SavedTail> omitted)
+            throws QueryFault {
+        SequenceSet placeholders =
+                new Promotions(advice.state(), advice.primary(), connections.history()).findSequencesWithoutCopy(tail);
+        Optional<SavedTail> sender =
+                new Republishing(advice.state(), advice.primary()).findUnfinishedSender(tail, omitted);
+        Optional<String> risk = findRiskOfDuplicates(replay, preview, placeholders, sender);
+        risk.ifPresent(cause -> console.printError(Messages.format(
+                "cannot replay `%s`: messages could arrive twice\n\n%s To accept duplicates, add `--allow-duplicates`.",
+                tail.tail(), cause)));
+        return risk.isPresent();
     }
 
     /** Returns the cause, as sentences. */
@@ -157,12 +174,18 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
         long possiblyRemoved = replay.countPossiblyRemoved(placeholders);
         if (possiblyRemoved > 0) {
             return Optional.of(Messages.format("""
-                    The primary has removed messages, and nothing shows which. They may include copies of %s saved \
-                    [message|messages], from publishers that sent them again or from the mirror.""", possiblyRemoved));
+                    The primary has gaps in its sequences, from removed messages or from a later failover or switchover. \
+                    Removed messages may include copies of %s saved [message|messages], from publishers that sent them \
+                    again or from the mirror.""", possiblyRemoved));
         }
         return sender.map(other -> Messages.format(
-                "Stream `%s` republishes its own saved messages to this stream. Replay both: add `--stream %s`.",
-                other.stream(), DisplayedArgument.quote(other.stream().path())));
+                "Stream `%s` republishes its own saved messages to this stream. %s",
+                other.stream(),
+                isSelected(other)
+                        ? "Resolve its error above first."
+                        : Messages.format(
+                                "Replay both: add `--stream %s`.",
+                                DisplayedArgument.quote(other.stream().path()))));
     }
 
     /** Returns whether a reachable site may have saved streams that were not listed. */
@@ -196,10 +219,11 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
                                 tails.stream().map(SavedTail::stream).distinct().toList()));
             }
         }
-        return tails.stream()
-                .filter(tail -> request.streams().isEmpty()
-                        || request.streams().stream().anyMatch(wanted -> isNamed(tail, wanted)))
-                .toList();
+        return tails.stream().filter(this::isSelected).toList();
+    }
+
+    private boolean isSelected(SavedTail tail) {
+        return request.streams().isEmpty() || request.streams().stream().anyMatch(wanted -> isNamed(tail, wanted));
     }
 
     private static boolean isNamed(SavedTail tail, String path) {
@@ -241,19 +265,31 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
 
     /**
      * Returns whether nothing is missing. Each tail is compared again: an earlier one may have the same messages, and
-     * publishers may have repeated some while the question was open. A stream that fails does not hold up the others.
+     * publishers may have repeated some while the question was open. A stream that fails holds up only those that
+     * it republishes to.
      */
-    private boolean replay(SiteConnections connections, TailReplay advice, List<SavedTail> tails) throws ApplyFailure {
+    private boolean replay(
+            SiteConnections connections, TailReplay advice, List<SavedTail> tails, List<SavedTail> omittedBefore)
+            throws ApplyFailure {
         boolean isComplete = true;
         var stopped = new TreeSet<StreamId>();
+        var omitted = new ArrayList<>(omittedBefore);
         for (SavedTail tail : tails) {
+            if (stopped.contains(tail.stream())) {
+                continue;
+            }
             try {
-                if (!stopped.contains(tail.stream())) {
-                    isComplete &= !replay(connections, advice, tail).has(ReplayOutcome::isFailure);
+                Replay replay = prepare(connections, advice.primary(), tail);
+                if (refuses(connections, advice, tail, replay, replay.preview(), omitted)) {
+                    omitted.add(tail);
+                    isComplete = false;
+                } else {
+                    isComplete &= !publish(connections, advice, tail, replay).has(ReplayOutcome::isFailure);
                 }
             } catch (ApplyFailure | QueryFault e) {
                 console.printError(e.getMessage());
                 stopped.add(tail.stream());
+                omitted.add(tail);
             }
         }
         if (!stopped.isEmpty()) {
@@ -265,9 +301,9 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
         return isComplete;
     }
 
-    private ReplayReport replay(SiteConnections connections, TailReplay advice, SavedTail tail)
+    private ReplayReport publish(SiteConnections connections, TailReplay advice, SavedTail tail, Replay replay)
             throws ApplyFailure, QueryFault {
-        ReplayReport report = prepare(connections, advice.primary(), tail).run(pending -> {
+        ReplayReport report = replay.run(pending -> {
             requireLock(connections.cluster(advice.primary()));
             console.showActivity(Messages.format("Replaying `%s`: %s [message|messages] left", tail.tail(), pending));
         });

@@ -79,7 +79,9 @@ final class Arrivals {
                 .orElse(Long.MAX_VALUE);
         // The sequence covers a primary whose clock is behind.
         long start = Math.min(byTime, first.sequence());
-        long firstCopy = openedAfter.map(last -> last + 1).orElse(start);
+        // A search by time passes removed messages, so a gap just before its result may be recent too.
+        long beforeRecent = Math.max(1, Math.min(byTime - 1, destination.lastSequence()));
+        long firstCopy = openedAfter.map(last -> last + 1).orElse(Math.min(start, beforeRecent));
         var stored = new SequenceSet.Builder();
         destination.stream()
                 .read(RawStream.ALL_SUBJECTS, Math.min(start, firstCopy), destination.lastSequence())

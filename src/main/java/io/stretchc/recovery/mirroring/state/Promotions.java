@@ -27,8 +27,19 @@ public record Promotions(MirroredState state, SiteName site, StreamHistory histo
                 : Fork.fromMetadata(stream.metadata()).filter(fork -> stream.wasPromotedIn(epoch));
     }
 
-    /** Returns the sequences that the last promotion of a stream is known to have left without a message. */
-    public SequenceSet findPlaceholders(SiteStream stream) throws QueryFault {
+    /**
+     * Returns sequences of the promoted stream that never had a copy of a message of a tail: all up to its opening if the
+     * tail follows that fork, and otherwise those that the last promotion is known to have left without a message.
+     */
+    public SequenceSet findSequencesWithoutCopy(SavedTail tail) throws QueryFault {
+        SiteStream stream = state.find(site, tail.stream()).orElseThrow();
+        long firstSaved =
+                state.find(tail.site(), tail.tail()).orElseThrow().stored().firstSequence();
+        Optional<Long> epoch = tail.findEpoch();
+        Optional<Fork> fork = epoch.isPresent() ? findFork(epoch.get(), stream) : Optional.empty();
+        if (fork.filter(found -> found.sequence() < firstSaved).isPresent()) {
+            return SequenceSet.between(1, fork.get().openedAfter());
+        }
         return read(stream)
                 .filter(record -> isOf(stream, record))
                 .map(Promotion::placeholders)

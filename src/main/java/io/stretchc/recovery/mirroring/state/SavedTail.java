@@ -33,6 +33,7 @@ public record SavedTail(SiteName site, StreamId stream, StreamId tail, long mess
     private static final String OPENED_KEY = "stretchc.primary_opened_after";
 
     private static final Pattern NAME_WITHOUT_METADATA = Pattern.compile("(.+)_TAIL_[0-9]+");
+    private static final Pattern EPOCH_IN_NAME = Pattern.compile(".+_TAIL_([0-9]{1,18})(_[0-9]+)?");
     private static final int MAX_NAME_BYTES = 255;
     private static final int HASH_LENGTH = 8;
 
@@ -122,6 +123,12 @@ public record SavedTail(SiteName site, StreamId stream, StreamId tail, long mess
                 .flatMap(site -> site.streams().values().stream().flatMap(stream -> of(site.site(), stream).stream()))
                 .sorted(Comparator.comparing(SavedTail::stream).thenComparing(SavedTail::paddedSuffix))
                 .toList();
+    }
+
+    /** Returns the epoch in which it was saved; empty if its name does not tell. */
+    Optional<Long> findEpoch() {
+        Matcher name = EPOCH_IN_NAME.matcher(tail.name());
+        return name.matches() ? Optional.of(Long.valueOf(name.group(1))) : Optional.empty();
     }
 
     /** Returns the epoch and the number in a form that sorts as text. */

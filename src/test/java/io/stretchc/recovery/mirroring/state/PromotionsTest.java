@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.mirroring.ModelOperator;
@@ -123,6 +124,31 @@ class PromotionsTest {
         operator.settle();
 
         assertThat(operator.sites.listRecords(WEST, "APP", Promotion.ALL_KEYS)).isEmpty();
+    }
+
+    @Test
+    void sequencesUpToTheOpeningHadNoCopyOfATailThatFollowsTheFork() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        operator.apply(operator.plan());
+        Fork fork = operator.sites
+                .findRecord(WEST, "APP", Promotion.keyOf("ORDERS"))
+                .flatMap(Promotion::parse)
+                .orElseThrow()
+                .fork();
+        assertThat(fork.openedAfter()).isGreaterThan(fork.sequence());
+        assertThat(findSequencesWithoutCopy(operator)).isEqualTo(SequenceSet.between(1, fork.openedAfter()));
+
+        operator.sites.get(EAST, SavedTail.idOf(ORDERS, 1)).messages.put(fork.sequence(), fork.time());
+
+        assertThat(findSequencesWithoutCopy(operator)).isEqualTo(SequenceSet.EMPTY);
+    }
+
+    private static SequenceSet findSequencesWithoutCopy(ModelOperator operator) throws QueryFault {
+        MirroredState state = operator.sites.observe(List.of(EAST, WEST));
+        SavedTail tail = SavedTail.of(
+                        EAST, state.find(EAST, SavedTail.idOf(ORDERS, 1)).orElseThrow())
+                .orElseThrow();
+        return new Promotions(state, WEST, operator.sites).findSequencesWithoutCopy(tail);
     }
 
     private static void writeRecordsIntoMetadata(ModelSites sites) throws QueryFault {
