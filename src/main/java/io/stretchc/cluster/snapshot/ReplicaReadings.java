@@ -100,7 +100,9 @@ public final class ReplicaReadings {
         if (confirmed.isEmpty() && !isFrozen) {
             return Optional.empty();
         }
-        Stream<Pair> lookAlikes = confirmed.isEmpty() ? Stream.empty() : pairs().filter(Pair::haveOtherMessages);
+        Stream<Pair> lookAlikes = confirmed.isEmpty()
+                ? Stream.empty()
+                : pairs().filter(pair -> pair.haveOtherMessages() || pair.isHiddenByExpiry(confirmed));
         List<Difference> differences = Stream.concat(confirmed.stream(), lookAlikes)
                 .filter(pair -> !pair.reversed().keepsAcknowledged() || pair.isAlwaysSmaller())
                 .map(pair -> new Difference(
@@ -270,6 +272,22 @@ public final class ReplicaReadings {
                 Replica theirs = other.readings().get(index);
                 return ours.hasSameCounts(theirs) && ours.bytes() != theirs.bytes();
             });
+        }
+
+        /**
+         * Returns whether only expiry explains the surplus of a replica that differs from neither party of a dispute. It would
+         * otherwise stay unknown, and block the repair forever.
+         */
+        boolean isHiddenByExpiry(List<Pair> disputes) {
+            return mayExpireSoon(other.observed())
+                    && own.isAlwaysAbove(other, Replica::startSequence)
+                    && isAlwaysSmaller()
+                    && isComparable()
+                    && disputes.stream().noneMatch(dispute -> dispute.involves(other.server()));
+        }
+
+        private boolean involves(ServerName server) {
+            return own.server().equals(server) || other.server().equals(server);
         }
 
         /** Acknowledged messages that a replica keeps explain its gaps, but cannot make it the smaller one. */

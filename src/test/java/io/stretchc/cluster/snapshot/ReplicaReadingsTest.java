@@ -219,6 +219,25 @@ final class ReplicaReadingsTest {
         assertThat(lackingIn(compareIdle("limits", "", replicas))).containsExactly(SERVERS.get(0));
     }
 
+    /** These are the counts of a bucket whose three servers were killed, and restored different expired keys (2.15.4). */
+    @Test
+    void aReplicaWhoseSurplusMayExpireDoesNotLeaveADisputeUndecided() {
+        ClusterSnapshot snapshot = snapshotOf(
+                "limits",
+                ",\"allow_msg_ttl\":true",
+                List.of(replica(0, 11, 388, 577), replica(1, 25, 388, 577), replica(2, 38, 226, 577)));
+        StreamState stream = snapshot.streams().get(0);
+
+        ReplicaDamage damage = ReplicaDamage.from(
+                        snapshot,
+                        stream,
+                        ReplicaReadings.compareIdle(snapshot, stream).orElseThrow())
+                .orElseThrow();
+
+        assertThat(damage.completeServers()).containsExactly(SERVERS.get(0));
+        assertThat(damage.staleServers()).containsExactly(SERVERS.get(1), SERVERS.get(2));
+    }
+
     private static List<ServerName> lackingIn(ComparedReplicas comparison) {
         return comparison.differences().stream()
                 .filter(difference -> !difference.acknowledged())
