@@ -12,7 +12,9 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UnsafeMove;
 import io.stretchc.render.plan.OwnerTasks;
 import io.stretchc.render.plan.PlanSummary;
 import io.stretchc.render.shell.ShellActions;
@@ -24,6 +26,7 @@ import io.stretchc.render.shell.ShellText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Renders a plan as a runbook for a POSIX shell and the {@code nats} CLI. Each step runs as in {@code apply}: unless
@@ -35,12 +38,14 @@ public final class ShellPlan {
     private final ShellContexts contexts;
     private final ShellChecks checks;
     private final ShellReplicaGuard replicaGuard;
+    private final Set<StepId> unsafeMoves;
 
     private ShellPlan(Plan plan) {
         this.plan = plan;
         this.contexts = new ShellContexts(plan);
         this.checks = new ShellChecks(plan, contexts);
         this.replicaGuard = new ShellReplicaGuard(plan);
+        this.unsafeMoves = UnsafeMove.findIn(plan.steps(), plan.version());
     }
 
     /** Renders the script. It calls the shell functions of {@code plan.sh}, which it includes. */
@@ -95,6 +100,10 @@ public final class ShellPlan {
         var actionLines = new ArrayList<String>();
         step.before().forEach(condition -> actionLines.addAll(renderPrecondition(step, condition)));
         actionLines.addAll(replicaGuard.renderCheck(step));
+        if (unsafeMoves.contains(step.id())) {
+            actionLines.add("confirm 'you have a backup of this stream' "
+                    + quoteMessage(UnsafeMove.DANGER + " `stretchc apply` prevents that."));
+        }
         actionLines.addAll(step.action().accept(new ShellActions(step)));
 
         var lines = new ArrayList<String>();

@@ -7,6 +7,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.UnsafeMove;
 import io.stretchc.render.plan.OwnerTasks;
 import io.stretchc.render.plan.PlanChange;
 import io.stretchc.render.plan.PlanChanges;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Renders a plan as plain text: the summary, the changes, the data at risk, the warnings, the steps and the apply
@@ -162,9 +164,14 @@ public record TextPlan(Screen screen, TextLines text) {
         addParagraph(PlanDescriptions.CONTEXTS_NOTE);
         text.add("\n");
         var firstNumberByKey = new LinkedHashMap<Object, Integer>();
+        Set<StepId> unsafeMoves =
+                UnsafeMove.findIn(view.plan().steps(), view.plan().version());
         for (StepGroup single : StepGroup.ofEachStep(view.plan())) {
             Step step = single.steps().get(0);
             addTitle(single, view);
+            if (unsafeMoves.contains(step.id())) {
+                addDetail("manually", UnsafeMove.PRECAUTION);
+            }
             Integer similarStep = firstNumberByKey.putIfAbsent(StepGroup.similarityKey(step), single.firstNumber());
             if (similarStep == null) {
                 addDetails(step);

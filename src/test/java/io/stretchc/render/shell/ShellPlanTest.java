@@ -118,6 +118,28 @@ class ShellPlanTest {
     }
 
     @Test
+    void theOnlyReplicaOfAStreamMovesOnlyAfterItsBackupIsConfirmed() throws Exception {
+        Plan plan = PlannedScenario.of("converge", "2.12.15").plan();
+
+        assertThat(Files.readString(writeScript(plan)))
+                .containsSubsequence(
+                        "\n# move-APP-moves: ",
+                        "confirm 'you have a backup of this stream'",
+                        "nats stream edit",
+                        "\n# await-APP-moves: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"converge, 2.15.3", "recover, 2.12.15"})
+    void otherMovesNeedNoBackup(String scenario, String version) throws Exception {
+        Plan plan = PlannedScenario.of(scenario, version).plan();
+
+        assertThat(plan.steps())
+                .anyMatch(step -> step.action().destinationTags().isPresent());
+        assertThat(Files.readString(writeScript(plan))).doesNotContain("you have a backup");
+    }
+
+    @Test
     void anUpgradeStopsUnlessTheOperatorConfirmsThatStreamsKeepTheirQuorum() throws Exception {
         environment.put("UP", "emea_1 emea_2 emea_3 us_1 us_2 us_3");
         environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");

@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UnsafeMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -39,8 +40,10 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
                         && context.runningStandIns().isEmpty())) {
             return; // Its servers come back with the failback.
         }
+        String precaution = "";
         if (!Tag.areEquivalent(tags, stream.tags())) {
             commands.add(owner.move(tags));
+            precaution = UnsafeMove.describePrecaution(stream.replicas(), context.version());
         }
         if (replicas != stream.replicas()) {
             commands.addAll(owner.scale(replicas));
@@ -50,7 +53,7 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
                     stream.id(),
                     OwnerTask.State.MISPLACED,
                     "Changing the placement or the number of replicas needs the account's credentials."
-                            + " Wait for each move to end.",
+                            + " Wait for each move to end." + precaution,
                     commands);
         }
     }

@@ -14,6 +14,7 @@ import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.steps.UnsafeMove;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.Comparator;
@@ -210,10 +211,13 @@ final class SystemAccountRecovery {
         String advice = acceptsWrites(stream)
                 ? " The commands are optional: they restore fault tolerance before the failback."
                 : describeRestartAfterScaling(stream);
+        String precaution = placements.findFallbackTags(stream).isPresent()
+                ? UnsafeMove.describePrecaution(finalReplicas(stream), context.version())
+                : "";
         findings.leaveToOwner(
                 stream.id(),
                 stateOf(stream),
-                "Too few surviving servers match the placement. " + obstacle + advice,
+                "Too few surviving servers match the placement. " + obstacle + advice + precaution,
                 findCommands(stream));
     }
 

@@ -20,8 +20,7 @@ import io.stretchc.recovery.run.calls.JetStreamApi.Response;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RepairAction.CancelMove;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.recovery.steps.Trait;
-import io.stretchc.release.ServerFact;
+import io.stretchc.recovery.steps.UnsafeMove;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -54,13 +53,10 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
 
     /** Returns the server with the only replica, if the action moves that in the way that the class comment describes. */
     public static Optional<ServerState> findHolder(Action action, ClusterSnapshot snapshot, ServerVersion version) {
-        boolean isMove = action.destinationTags().isPresent()
-                || (action.is(Trait.CHANGES_REPLICAS) && action.is(Trait.USES_SYSTEM_ACCOUNT));
         return Optional.ofNullable(action.stream())
-                .filter(id -> isMove && !ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(version))
                 .flatMap(id -> id.in(snapshot))
-                .filter(state ->
-                        state.config().replicas() == 1 && state.members().size() == 1)
+                .filter(state -> UnsafeMove.isMadeBy(action, state.config().replicas(), version))
+                .filter(state -> state.members().size() == 1)
                 .map(state -> state.live().leader())
                 .flatMap(snapshot::server);
     }
