@@ -207,6 +207,39 @@ final class ReplayCommandIT {
         }
     }
 
+    /** West loses the message of EVENTS, as if only the mirror of COPIES had kept up. */
+    @Test
+    void streamIsRefusedIfOnlyItsRepublishedCopyWasMirrored() throws Exception {
+        try (TestClient east = connect("east");
+                TestClient west = connect("west")) {
+            east.connection().jetStream().publish("events", "unmirrored".getBytes(UTF_8));
+            await().until(() -> lastSequenceOfCopies(west) == 1);
+        }
+        stop("west");
+        Files.move(home.resolve("data/west_1/jetstream/APP/streams/EVENTS/msgs"), home.resolve("unmirrored"));
+        failOverAndRejoin();
+        try (TestClient west = connect("west")) {
+            JetStreamManagement streams = west.connection().jetStreamManagement();
+            CommandRun withCopy = run("replay", path("shop.yaml"), "--yes");
+            streams.purgeStream("COPIES");
+            CommandRun withRemovedCopy = run("replay", path("shop.yaml"), "--yes");
+
+            for (CommandRun refused : List.of(withCopy, withRemovedCopy)) {
+                assertThat(refused.code()).as("%s", refused).isEqualTo(ExitCode.REFUSED.number());
+                assertThat(refused.err())
+                        .contains("cannot replay `APP/EVENTS_TAIL_1`", "`APP/COPIES`", "--allow-duplicates");
+            }
+            assertThat(lastSequenceOfCopies(west)).isEqualTo(1);
+
+            succeed("replay", path("shop.yaml"), "--yes", "--allow-duplicates");
+
+            assertThat(streams.getLastMessage("EVENTS", "events").getData())
+                    .asString(UTF_8)
+                    .isEqualTo("unmirrored");
+            await().until(() -> lastSequenceOfCopies(west) == 2);
+        }
+    }
+
     private void failOverAndRejoin() throws Exception {
         stop("east");
         start("west");

@@ -19,11 +19,13 @@ import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.Promotions;
 import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.mirroring.state.SiteState;
+import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.tail.ReplayOutcome;
 import io.stretchc.recovery.mirroring.tail.ReplayReport;
 import io.stretchc.recovery.mirroring.tail.Republishing;
 import io.stretchc.recovery.mirroring.tail.TailReplay;
 import io.stretchc.recovery.replay.Replay;
+import io.stretchc.recovery.replay.RepublishedCopies;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.mirroring.TextReplay;
@@ -146,11 +148,18 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
             ReplayReport preview,
             List<SavedTail> omitted)
             throws QueryFault {
-        SequenceSet placeholders =
-                new Promotions(advice.state(), advice.primary(), connections.history()).findSequencesWithoutCopy(tail);
+        long toPublish = preview.count(ReplayOutcome.REPLAYED);
+        if (request.allowsDuplicates() || toPublish == 0) {
+            return false;
+        }
+        var promotions = new Promotions(advice.state(), advice.primary(), connections.history());
         Optional<SavedTail> sender =
                 new Republishing(advice.state(), advice.primary()).findUnfinishedSender(tail, omitted);
-        Optional<String> risk = findRiskOfDuplicates(replay, preview, placeholders, sender);
+        Optional<String> risk =
+                findRiskOfDuplicates(replay, toPublish, promotions.findSequencesWithoutCopy(tail), sender);
+        if (risk.isEmpty()) {
+            risk = findRiskToReceivers(connections, promotions, tail, replay);
+        }
         risk.ifPresent(cause -> console.printError(Messages.format(
                 "cannot replay `%s`: messages could arrive twice\n\n%s To accept duplicates, add `--allow-duplicates`.",
                 tail.tail(), cause)));
@@ -159,12 +168,7 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
 
     /** Returns the cause, as sentences. */
     private Optional<String> findRiskOfDuplicates(
-            Replay replay, ReplayReport preview, SequenceSet placeholders, Optional<SavedTail> sender)
-            throws QueryFault {
-        long toPublish = preview.count(ReplayOutcome.REPLAYED);
-        if (request.allowsDuplicates() || toPublish == 0) {
-            return Optional.empty();
-        }
+            Replay replay, long toPublish, SequenceSet placeholders, Optional<SavedTail> sender) throws QueryFault {
         long untraceable = Math.min(toPublish, replay.countUntraceable());
         if (untraceable > 0) {
             return Optional.of(Messages.format("""
@@ -186,6 +190,40 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
                         : Messages.format(
                                 "Replay both: add `--stream %s`.",
                                 DisplayedArgument.quote(other.stream().path()))));
+    }
+
+    /** Returns why a stream that stores what the replay makes its stream republish could get a message twice. */
+    private static Optional<String> findRiskToReceivers(
+            SiteConnections connections, Promotions promotions, SavedTail tail, Replay replay) throws QueryFault {
+        var republishing = new Republishing(promotions.state(), promotions.site());
+        List<SiteStream> receivers = republishing.findReceivers(tail.stream());
+        if (receivers.isEmpty()) {
+            return Optional.empty();
+        }
+        RepublishedCopies copies = replay.findRepublished(republishing.findFilter(tail.stream()));
+        for (SiteStream receiver : copies.isEmpty() ? List.<SiteStream>of() : receivers) {
+            if (!receiver.hasLeader()) {
+                return Optional.of(Messages.format("""
+                        Stream `%s` stores what `%s` republishes, and has no leader, so its messages cannot be \
+                        compared. Run this command again when it has one.""", receiver.id(), tail.stream()));
+            }
+            var tails = new ArrayList<RawStream>();
+            for (SavedTail saved : SavedTail.findAll(promotions.state())) {
+                if (saved.stream().equals(receiver.id()) && saved.state() != SavedTail.ReplayState.UNKNOWN) {
+                    tails.add(open(connections, saved.site(), saved.tail()));
+                }
+            }
+            long count = copies.countIn(
+                    open(connections, promotions.site(), receiver.id()),
+                    promotions.findPossiblyMirrored(tail, receiver),
+                    tails);
+            if (count > 0) {
+                return Optional.of(Messages.format("""
+                        Stream `%s` stores what `%s` republishes. It already has, or may have had and removed, \
+                        copies of %s saved [message|messages].""", receiver.id(), tail.stream(), count));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns whether a reachable site may have saved streams that were not listed. */

@@ -41,7 +41,12 @@ record MessageOutline(long sequence, String subject, Instant time, RawHeaders he
 
     /** Returns what a message has in common with its copies in mirrors and saved streams, and with its replay. */
     String identity() {
-        return headers.find(MARK).orElseGet(() -> sequence + " " + time);
+        return headers.find(MARK).orElseGet(this::position);
+    }
+
+    /** Returns its sequence and its time. A primary reuses the sequences of unmirrored messages, but not their times. */
+    String position() {
+        return sequence + " " + time;
     }
 
     /** Returns the identities that it had in the streams that have republished it. Each adds its own headers. */

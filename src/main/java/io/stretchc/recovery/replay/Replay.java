@@ -6,6 +6,7 @@ import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.state.ReplayProgress;
 import io.stretchc.recovery.mirroring.state.SavedTail;
@@ -129,6 +130,17 @@ public final class Replay {
             }
         }
         return count;
+    }
+
+    /** Returns the search for earlier copies of the messages to publish, of a stream that republishes these subjects. */
+    public RepublishedCopies findRepublished(String filter) throws QueryFault {
+        var originals = new ArrayList<MessageOutline>();
+        for (MessageOutline message : messages) {
+            if (Subjects.overlap(filter, message.subject()) && decide(message) instanceof ReplayDecision.Publish) {
+                originals.add(message);
+            }
+        }
+        return new RepublishedCopies(originals);
     }
 
     /** Returns what {@link #run} would do now. */

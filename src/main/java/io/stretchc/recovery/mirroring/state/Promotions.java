@@ -35,11 +35,28 @@ public record Promotions(MirroredState state, SiteName site, StreamHistory histo
         SiteStream stream = state.find(site, tail.stream()).orElseThrow();
         long firstSaved =
                 state.find(tail.site(), tail.tail()).orElseThrow().stored().firstSequence();
-        Optional<Long> epoch = tail.findEpoch();
-        Optional<Fork> fork = epoch.isPresent() ? findFork(epoch.get(), stream) : Optional.empty();
+        Optional<Fork> fork = findForkInEpochOf(tail, stream);
         if (fork.filter(found -> found.sequence() < firstSaved).isPresent()) {
             return SequenceSet.between(1, fork.get().openedAfter());
         }
+        return findPlaceholders(stream);
+    }
+
+    /** Returns the sequences that a stream with a leader may have mirrored before the failover that left a tail. */
+    public SequenceSet findPossiblyMirrored(SavedTail tail, SiteStream stream) throws QueryFault {
+        long last = findForkInEpochOf(tail, stream)
+                .filter(fork -> !fork.equals(Fork.UNKNOWN))
+                .map(Fork::openedAfter)
+                .orElse(stream.stored().lastSequence());
+        return SequenceSet.between(1, last).minus(findPlaceholders(stream));
+    }
+
+    private Optional<Fork> findForkInEpochOf(SavedTail tail, SiteStream stream) throws QueryFault {
+        Optional<Long> epoch = tail.findEpoch();
+        return epoch.isPresent() ? findFork(epoch.get(), stream) : Optional.empty();
+    }
+
+    private SequenceSet findPlaceholders(SiteStream stream) throws QueryFault {
         return read(stream)
                 .filter(record -> isOf(stream, record))
                 .map(Promotion::placeholders)

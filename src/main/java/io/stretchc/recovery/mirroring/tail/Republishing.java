@@ -5,6 +5,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SavedTail;
+import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,28 @@ public record Republishing(MirroredState state, SiteName primary) {
                 .findFirst();
     }
 
+    /** Returns the streams that store what a stream republishes, directly or through others. */
+    public List<SiteStream> findReceivers(StreamId sender) {
+        var reached = new ArrayList<>(List.of(sender));
+        var receivers = new ArrayList<SiteStream>();
+        for (int i = 0; i < reached.size(); i++) {
+            for (SiteStream stream : state.site(primary).orElseThrow().streams().values()) {
+                if (feeds(reached.get(i), stream.id())
+                        && !reached.contains(stream.id())
+                        && stream.holdsApplicationData(primary)) {
+                    reached.add(stream.id());
+                    receivers.add(stream);
+                }
+            }
+        }
+        return receivers;
+    }
+
+    /** Returns the subjects whose messages a stream republishes, if it republishes any. */
+    public String findFilter(StreamId sender) {
+        return findSetting(sender, "src").filter(filter -> !filter.isEmpty()).orElse(">");
+    }
+
     private List<SavedTail> findSenders(List<SavedTail> tails) {
         var senders = new ArrayList<>(tails);
         senders.removeIf(tail -> findDestination(tail.stream()).isEmpty());
@@ -55,12 +78,15 @@ public record Republishing(MirroredState state, SiteName primary) {
     }
 
     private boolean feeds(SavedTail sender, SavedTail receiver) {
-        if (sender.stream().equals(receiver.stream())
-                || !sender.stream().account().equals(receiver.stream().account())) {
+        return feeds(sender.stream(), receiver.stream());
+    }
+
+    private boolean feeds(StreamId sender, StreamId receiver) {
+        if (sender.equals(receiver) || !sender.account().equals(receiver.account())) {
             return false;
         }
-        return findDestination(sender.stream())
-                .filter(destination -> state.find(primary, receiver.stream()).stream()
+        return findDestination(sender)
+                .filter(destination -> state.find(primary, receiver).stream()
                         .flatMap(stream -> stream.form().subjects().stream())
                         .anyMatch(subject -> Subjects.overlap(subject, destination)))
                 .isPresent();
@@ -68,10 +94,15 @@ public record Republishing(MirroredState state, SiteName primary) {
 
     /** Returns a pattern that covers all subjects to which a stream republishes. */
     private Optional<String> findDestination(StreamId id) {
+        return findSetting(id, "dest")
+                .map(destination -> MAPPED_TOKENS.matcher(destination).replaceFirst("$1>"));
+    }
+
+    private Optional<String> findSetting(StreamId id, String name) {
         return state.find(primary, id)
                 .map(stream -> JsonText.parseOrMissing(stream.config())
-                        .at("/republish/dest")
-                        .textValue())
-                .map(destination -> MAPPED_TOKENS.matcher(destination).replaceFirst("$1>"));
+                        .path("republish")
+                        .path(name)
+                        .textValue());
     }
 }

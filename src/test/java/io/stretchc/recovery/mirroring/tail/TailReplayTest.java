@@ -104,6 +104,10 @@ class TailReplayTest {
         assertThat(new Republishing(sites.state(), EAST).sortForReplay(SavedTail.findAll(sites.state())))
                 .extracting(saved -> saved.stream().name())
                 .containsExactly("ORDERS", "COPY", "ARCHIVE", "UNRELATED");
+        assertThat(new Republishing(sites.state(), EAST).findReceivers(ORDERS))
+                .extracting(stream -> stream.id().name())
+                .contains("COPY", "ARCHIVE")
+                .doesNotContain("ORDERS");
     }
 
     @Test
