@@ -41,7 +41,10 @@ final class ReturnedConsumerIT {
         }
     }
 
-    /** On this version, no Raft group shows that its consumer has come back. */
+    /**
+     * On this version, no Raft group shows that its consumer has come back. A mere request counts only in a stream that the
+     * plan moves, so the rebalancing must move {@code ORDERS}, after {@code AUDIT}.
+     */
     @Test
     void theSystemAccountAloneHearsADeletion(@TempDir Path home) throws Exception {
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.10.27", 4, 23700), home)) {
@@ -50,13 +53,18 @@ final class ReturnedConsumerIT {
                 cluster.createConsumer("ORDERS", consumer, "max_deliver: 5");
             }
             cluster.createStream("AUDIT", "subjects: [audit], num_replicas: 3, placement: { tags: [left] }");
+            cluster.createStream("FIXED", "subjects: [fixed], num_replicas: 3, placement: { tags: [left] }");
             cluster.api("STREAM.UPDATE.AUDIT", "name: AUDIT, subjects: [audit], num_replicas: 3");
+            cluster.api("STREAM.UPDATE.ORDERS", "name: ORDERS, subjects: [orders], num_replicas: 3");
             cluster.withholdAccountCredentials();
             CommandRun planned = cluster.plan("--rebalance");
             assertThat(planned.code()).as("%s", planned).isZero();
+            assertThat(cluster.lastPlan().steps())
+                    .extracting(step -> step.id().text())
+                    .containsSubsequence("shift-APP-AUDIT", "shift-APP-ORDERS");
             Runnable proposal = prepareProposal(cluster, "returning");
 
-            var applying = new FutureTask<CommandRun>(cluster::applyLastPlan);
+            var applying = new FutureTask<>(() -> cluster.applyLastPlan("--moves", "1"));
             new Thread(applying).start();
             await().pollInterval(Duration.ofMillis(5))
                     .until(() -> applying.isDone()
