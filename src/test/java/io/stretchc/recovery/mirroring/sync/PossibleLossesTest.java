@@ -554,6 +554,102 @@ class PossibleLossesTest {
         assertThat(sequencesIn(WEST)).containsExactly(2L, 3L, 4L, 5L);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a b c"})
+    void lossThatNothingShowsIsSavedBeforeTheMirrorDropsIt(String replicas) throws StretchcException {
+        sites.replicasOfEast = Set.of(replicas.split(" "));
+        mirrorFiveMessages();
+        sites.get(EAST, ORDERS).messages.remove(3L);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(1L, 2L, 4L, 5L);
+        assertThat(sites.savedSequences).isEqualTo(Map.of(WEST, Set.of(3L)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max_msgs: 4", "max_bytes: 4", "max_msgs_per_subject: 4", "max_age: 1s"})
+    void messageBeyondALimitIsNotSaved(String limit) throws StretchcException {
+        mirrorFiveMessages(limit);
+        sites.deleteMessages(EAST, 1);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 3L, 4L, 5L);
+        assertThat(sites.savedSequences).isEmpty();
+    }
+
+    @Test
+    void messageThatCannotBeSavedStaysUntilThereIsRoom() throws StretchcException {
+        mirrorFiveMessages("max_msgs_per_subject: 4");
+        sites.rejectsSavedMessages = true;
+        sites.deleteMessages(EAST, 1, 3);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 3L, 4L, 5L);
+        assertThat(operator.warnings).singleElement().asString().contains("it is full", "--confirm-deleted APP/ORDERS");
+
+        sites.rejectsSavedMessages = false;
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 4L, 5L);
+    }
+
+    @Test
+    void switchoverNeedsAConfirmationForMessagesThatCannotBeSaved() throws StretchcException {
+        mirrorFiveMessages();
+        sites.rejectsSavedMessages = true;
+        sites.deleteMessages(EAST, 3);
+        operator.changePrimary();
+        ModelOperator.Saved plan = operator.plan();
+
+        assertThatThrownBy(() -> operator.apply(plan)).hasMessageContaining("--confirm-deleted APP/ORDERS");
+        assertThat(sites.get(EAST, ORDERS).describe().acceptsWrites()).isTrue();
+
+        Deletions.copyConfirmed(sites, operator.topology(), SiteView.of(WEST, operator.roles()), List.of(ORDERS));
+        operator.settle();
+
+        assertThat(sequencesIn(WEST)).containsExactly(1L, 2L, 4L, 5L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void switchoverRepeatsALateDeletionOnlyIfItIsSaved(boolean hasRoom) throws StretchcException {
+        mirrorFiveMessages();
+        sites.rejectsSavedMessages = !hasRoom;
+        operator.changePrimary();
+        ModelOperator.Saved plan = operator.plan();
+        sites.hook = step -> {
+            if (sites.clients.equals(WEST)) {
+                sites.deleteMessages(EAST, 2);
+                sites.hook = later -> {};
+            }
+        };
+
+        operator.apply(plan);
+
+        assertThat(sequencesIn(WEST).contains(2L)).isEqualTo(!hasRoom);
+        assertThat(sites.savedSequences).isEqualTo(hasRoom ? Map.of(WEST, Set.of(2L)) : Map.of());
+    }
+
+    @Test
+    void failbackReplacesAStreamOnlyWhenWhatThePrimaryLacksIsSaved() throws StretchcException {
+        failOverWithAnUnmirroredMessage();
+        sites.deleteMessages(WEST, 2);
+        sites.rejectsSavedMessages = true;
+        ModelOperator.Saved failback = operator.plan();
+
+        assertThatThrownBy(() -> operator.apply(failback)).hasMessageContaining("it is full");
+        assertThat(sequencesIn(EAST)).contains(2L);
+
+        sites.rejectsSavedMessages = false;
+        operator.apply(failback);
+
+        assertThat(sequencesIn(EAST)).doesNotContain(2L);
+        assertThat(sites.savedSequences).isEqualTo(Map.of(EAST, Set.of(2L)));
+    }
+
     private void assertIsKept() throws StretchcException {
         assertThat(findViolations()).containsExactly(MirroringProblem.Kind.DIVERGED);
 
