@@ -277,7 +277,7 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                 deletions::recordInterruption);
     }
 
-    /** The same for other accounts, on a connection to the system account. */
+    /** Follows the requests that delete consumers in any account. This connection must belong to the system account. */
     public void watch(RequestedConsumerDeletions deletions) throws QueryFault {
         watch(
                 ConsumerDeletions.REQUEST_SUBJECTS,

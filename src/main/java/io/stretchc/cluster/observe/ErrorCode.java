@@ -26,8 +26,6 @@ public enum ErrorCode {
     JETSTREAM_NOT_ENABLED(10076),
     /** The meta leader has marked all peers of the stream as offline. */
     ALL_PEERS_OFFLINE(10118),
-    /** The account has no limits for this number of replicas. */
-    NO_LIMITS_FOR_TIER(10120),
     STREAM_MOVE_IN_PROGRESS(10124),
     /** Returned when a move is cancelled just after it has ended. */
     STREAM_MOVE_NOT_IN_PROGRESS(10129),

@@ -6,6 +6,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.release.Quorum;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param live null if the consumer has no leader
  * @param created the earliest time of creation that a replica reports; null if none does
  * @param raftGroup the name of its Raft group, as for {@linkplain StreamState.Live a stream}; null if none is reported
+ * @param replicaPositions of a durable consumer without a leader, those on the reachable servers; otherwise empty
  */
 public record ConsumerState(
         @JsonProperty("name") String name,
@@ -35,15 +37,21 @@ public record ConsumerState(
         Instant created,
 
         @JsonProperty("raft_group") @Stored(isVolatile = true, optional = true) @Nullable
-        String raftGroup) {
+        String raftGroup,
+
+        @JsonProperty("replica_positions") @Stored(isVolatile = true, optional = true)
+        List<ReplicaPosition> replicaPositions) {
     public ConsumerState {
         members = members.stream().sorted(Member.BY_PEER).toList();
+        replicaPositions = replicaPositions.stream()
+                .sorted(Comparator.comparing(ReplicaPosition::server))
+                .toList();
     }
 
     /** Creates a consumer whose time of creation is unknown. */
     public ConsumerState(
             String name, boolean durable, int replicas, String json, List<Member> members, @Nullable Live live) {
-        this(name, durable, replicas, json, members, live, null, null);
+        this(name, durable, replicas, json, members, live, null, null, List.of());
     }
 
     /** Parses {@link #json}. Keep the result if you need several settings. */
@@ -57,7 +65,7 @@ public record ConsumerState(
 
     /** Returns this consumer with another {@link #json}, and the same other components. */
     public ConsumerState withJson(String newJson) {
-        return new ConsumerState(name, durable, replicas, newJson, members, live, created, raftGroup);
+        return new ConsumerState(name, durable, replicas, newJson, members, live, created, raftGroup, replicaPositions);
     }
 
     /** Creates a consumer that the meta leader lists, but whose configuration and replicas no server reports. */
@@ -66,15 +74,20 @@ public record ConsumerState(
     }
 
     public ConsumerState with(List<Member> newMembers, @Nullable Live position) {
-        return new ConsumerState(name, durable, replicas, json, newMembers, position, created, raftGroup);
+        return new ConsumerState(
+                name, durable, replicas, json, newMembers, position, created, raftGroup, replicaPositions);
     }
 
     public ConsumerState createdAt(@Nullable Instant time) {
-        return new ConsumerState(name, durable, replicas, json, members, live, time, raftGroup);
+        return new ConsumerState(name, durable, replicas, json, members, live, time, raftGroup, replicaPositions);
     }
 
     public ConsumerState inRaftGroup(@Nullable String group) {
-        return new ConsumerState(name, durable, replicas, json, members, live, created, group);
+        return new ConsumerState(name, durable, replicas, json, members, live, created, group, replicaPositions);
+    }
+
+    public ConsumerState withReplicaPositions(List<ReplicaPosition> positions) {
+        return new ConsumerState(name, durable, replicas, json, members, live, created, raftGroup, positions);
     }
 
     /** Returns whether the meta leader lists the consumer, but no reachable server has a replica. */
@@ -126,6 +139,17 @@ public record ConsumerState(
     public boolean isUnderReplicated(int streamReplicas) {
         int wanted = replicas == 0 ? streamReplicas : Math.min(replicas, streamReplicas);
         return durable && live != null && members.size() < wanted;
+    }
+
+    /** The position that one server has stored, in the terms of {@link Live}. */
+    public record ReplicaPosition(
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("delivered") long delivered,
+            @JsonProperty("ack_floor") long ackFloor,
+            @JsonProperty("ack_pending") long ackPending) {
+        public boolean matches(ReplicaPosition other) {
+            return delivered == other.delivered && ackFloor == other.ackFloor && ackPending == other.ackPending;
+        }
     }
 
     /**

@@ -122,9 +122,14 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return List.of();
     }
 
-    /** Returns the consumers of its stream that the action scales to one replica and back. */
+    /** Returns the consumers of its stream that a repair gives other replicas for a while, or their own again. */
     default List<String> rescaledConsumers() {
         return List.of();
+    }
+
+    /** Returns the replicas that the {@link #rescaledConsumers} get for a while; empty if they only get their own again. */
+    default OptionalInt temporaryConsumerReplicas() {
+        return OptionalInt.empty();
     }
 
     /** Returns the stream settings that the action changes, with their old and new values. */

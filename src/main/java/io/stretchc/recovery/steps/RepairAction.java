@@ -10,6 +10,7 @@ import io.stretchc.release.ScaleUp;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -187,6 +188,16 @@ public non-sealed interface RepairAction extends StreamAction {
     /** Saves consumers, and sets their replicas until {@link RestoreConsumer}. */
     record ScaleConsumers(StreamId stream, List<String> consumers, int replicas) implements RepairAction {
         @Override
+        public List<String> rescaledConsumers() {
+            return consumers;
+        }
+
+        @Override
+        public OptionalInt temporaryConsumerReplicas() {
+            return OptionalInt.of(replicas);
+        }
+
+        @Override
         public String title() {
             return "Scale " + describeConsumers(stream, consumers) + " to " + Messages.formatCount(replicas, "replica");
         }
@@ -202,6 +213,11 @@ public non-sealed interface RepairAction extends StreamAction {
         @Override
         public List<String> rescaledConsumers() {
             return consumers;
+        }
+
+        @Override
+        public OptionalInt temporaryConsumerReplicas() {
+            return OptionalInt.of(1);
         }
 
         @Override
@@ -286,6 +302,11 @@ public non-sealed interface RepairAction extends StreamAction {
 
     /** Gives a saved consumer its configuration again, and creates it if a repair has deleted it. */
     record RestoreConsumer(StreamId stream, String consumer) implements RepairAction {
+        @Override
+        public List<String> rescaledConsumers() {
+            return List.of(consumer);
+        }
+
         @Override
         public String title() {
             return "Restore the configuration of " + describeGroup(stream, consumer);

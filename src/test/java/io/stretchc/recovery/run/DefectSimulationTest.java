@@ -83,7 +83,7 @@ class DefectSimulationTest {
         assertThat(new PlanVerifier().verify(input, result)).isInstanceOf(PlanResult.Planned.class);
     }
 
-    /** The remedy for a consumer that no longer exists cannot be called, so no attempt would ever lead to another probe. */
+    /** A remedy for a deleted consumer has no call, so the next probe must not depend on an attempt. */
     @Test
     void aRunEndsIfTheTargetOfAProbedRepairIsDeleted() throws Exception {
         SimulatedRun run = StuckClusters.runAwaitingFoo();

@@ -214,12 +214,15 @@ public final class StuckClusters {
             String config = "{\"durable_name\":\"billing\",\"num_replicas\":" + replicas + "}";
             if (isStuck) {
                 var consumer = new ConsumerState(
-                        "billing",
-                        /* durable= */ true,
-                        replicas,
-                        config,
-                        peers.stream().map(StuckClusters::currentPeer).toList(),
-                        null);
+                                "billing",
+                                /* durable= */ true,
+                                replicas,
+                                config,
+                                peers.stream().map(StuckClusters::currentPeer).toList(),
+                                null)
+                        .withReplicaPositions(peers.stream()
+                                .map(peer -> new ConsumerState.ReplicaPosition(new ServerName(peer), 0, 0, 0))
+                                .toList());
                 List<Member> lagging = stream.members().stream()
                         .map(peer -> peer.withKeepsUp(false))
                         .toList();

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.AccountTier;
+import io.stretchc.cluster.snapshot.AccountUsage;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -116,6 +119,21 @@ class StuckConsumersTest {
                 .satisfies(symptom -> assertThat(symptom.text()).contains("a peer that the stream has left"));
         assertThat(LostSite.ids(LostSite.planned(Planner.plan(input, new Scenario.Home()))))
                 .contains("await-APP-foo");
+    }
+
+    @Test
+    void noCommandScalesAConsumerDownThatItsAccountCannotScaleUpAgain() {
+        var tier = new AccountTier(3, AccountTier.UNLIMITED, 0, AccountTier.UNLIMITED, AccountUsage.NONE);
+        ClusterSnapshot snapshot = StuckClusters.withFoo(
+                        ClusterFixture.healthy().snapshot(), StuckConsumersTest::withLaggingConsumer)
+                .withAccounts(List.of(
+                        new AccountState("APP", "", AccountState.Status.ACTIVE, null, List.of(tier), List.of())));
+
+        assertThat(Defects.examine(new Examination(snapshot, snapshot, List.of())))
+                .singleElement()
+                .satisfies(
+                        symptom -> assertThat(symptom.text()).contains("Add a tier R2"),
+                        symptom -> assertThat(symptom.remedy()).isEmpty());
     }
 
     private static StreamState asWorkQueue(StreamState stream) {

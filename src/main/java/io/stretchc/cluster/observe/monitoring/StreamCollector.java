@@ -2,6 +2,7 @@ package io.stretchc.cluster.observe.monitoring;
 
 import io.stretchc.cluster.observe.monitoring.StreamReport.ConsumerReport;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ConsumerState.ReplicaPosition;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
@@ -210,6 +211,7 @@ public final class StreamCollector {
         private final SortedSet<ServerName> serversWithoutAssignment = new TreeSet<>();
         private final TreeSet<Instant> creationTimes = new TreeSet<>();
         private final Map<String, Instant> consumerCreationTimes = new HashMap<>();
+        private final Map<String, Map<ServerName, ReplicaPosition>> followerPositions = new HashMap<>();
         private StreamReport bestReport;
         private @Nullable StreamReport bestReportWithAssignment;
         private boolean unassigned;
@@ -228,6 +230,7 @@ public final class StreamCollector {
                     .ifPresent(time -> lastMessageTimes.put(report.replica(), time));
             Optional.ofNullable(report.created()).ifPresent(creationTimes::add);
             report.consumers().forEach(consumer -> addCreationTime(consumer.state()));
+            report.consumers().forEach(consumer -> addFollowerPosition(report.server(), consumer));
             if (report.isLeader()) {
                 leaders.add(report.server());
             }
@@ -254,6 +257,23 @@ public final class StreamCollector {
             Optional.ofNullable(consumer.created())
                     .ifPresent(time -> consumerCreationTimes.merge(
                             consumer.name(), time, BinaryOperator.minBy(Comparator.naturalOrder())));
+        }
+
+        private void addFollowerPosition(ServerName server, ConsumerReport report) {
+            if (report.state().durable() && report.state().live() == null) {
+                ConsumerState.Live stored = report.position();
+                followerPositions
+                        .computeIfAbsent(report.state().name(), name -> new HashMap<>())
+                        .put(
+                                server,
+                                new ReplicaPosition(
+                                        server, stored.delivered(), stored.ackFloor(), stored.ackPending()));
+            }
+        }
+
+        private ConsumerState withPositionsIfLeaderless(ConsumerState consumer) {
+            Map<ServerName, ReplicaPosition> positions = followerPositions.getOrDefault(consumer.name(), Map.of());
+            return consumer.live() == null ? consumer.withReplicaPositions(List.copyOf(positions.values())) : consumer;
         }
 
         private static void addConsumers(StreamReport report, Map<String, ConsumerReport> merged) {
@@ -330,6 +350,7 @@ public final class StreamCollector {
             Stream<ConsumerState> unobserved = listed.unobservedConsumers(account, name, consumers).stream();
             List<ConsumerState> all = Stream.concat(consumers.values().stream().map(ConsumerReport::state), unobserved)
                     .map(consumer -> consumer.createdAt(consumerCreationTimes.get(consumer.name())))
+                    .map(this::withPositionsIfLeaderless)
                     .toList();
             List<StreamState.Origin> leaderOrigins = leader == null ? List.of() : reportedOrigins;
             var live = new StreamState.Live(

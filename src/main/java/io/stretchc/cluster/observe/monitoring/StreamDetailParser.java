@@ -117,7 +117,15 @@ public final class StreamDetailParser {
                 : null;
         Instant created = StreamReading.parseTime(consumer.path("created")).orElse(null);
         var state = new ConsumerState(
-                name, durable, replicas, CanonicalJson.of(config), members, live, created, raftGroups.get(name));
+                name,
+                durable,
+                replicas,
+                CanonicalJson.of(config),
+                members,
+                live,
+                created,
+                raftGroups.get(name),
+                List.of());
         return new StreamReport.ConsumerReport(state, position);
     }
 

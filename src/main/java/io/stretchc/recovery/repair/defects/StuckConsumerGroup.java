@@ -19,6 +19,7 @@ import io.stretchc.recovery.steps.RepairAction;
 import io.stretchc.recovery.steps.RepairAction.RescaleConsumers;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ScaleUp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,15 +67,29 @@ final class StuckConsumerGroup extends Defect {
                         ? findPeersWithoutProgress(id, consumer, examination.earlier())
                         : List.of();
                 if (!behind.isEmpty()) {
-                    List<RepairAction> remedy = stream.config().hasLimitsRetention()
-                            ? List.of(new RescaleConsumers(id, List.of(consumer.name())))
-                            : List.of();
-                    String text = describeLag(stream, consumer, behind);
-                    symptoms.add(new Symptom(id, consumer.name(), Invariant.IV210, text, remedy));
+                    symptoms.add(describeSymptom(stream, consumer, behind, examination.snapshot()));
                 }
             }
         }
         return symptoms;
+    }
+
+    /** Without the tier, the printed commands would leave the consumer with one replica. */
+    private static Symptom describeSymptom(
+            StreamState stream, ConsumerState consumer, List<String> behind, ClusterSnapshot snapshot) {
+        StreamId id = StreamId.of(stream);
+        String text = describeLag(stream, consumer, behind);
+        boolean lacksTier = snapshot.account(stream.account())
+                .filter(account -> !account.tiers().isEmpty() && !account.allowsReplicas(ScaleUp.INTERIM_REPLICAS))
+                .isPresent();
+        List<RepairAction> remedy = List.of();
+        if (stream.config().hasLimitsRetention() && lacksTier) {
+            text +=
+                    " Its repair has a stage with two replicas. Add a tier R2 to its account, and run this command again.";
+        } else if (stream.config().hasLimitsRetention()) {
+            remedy = List.of(new RescaleConsumers(id, List.of(consumer.name())));
+        }
+        return new Symptom(id, consumer.name(), Invariant.IV210, text, remedy);
     }
 
     @Override

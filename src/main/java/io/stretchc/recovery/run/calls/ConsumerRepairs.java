@@ -7,11 +7,10 @@ import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
@@ -26,7 +25,6 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.guard.RescaleGuard;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ScaleUp;
-import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +38,7 @@ import java.util.stream.Stream;
  *
  * <p>The configuration is in the journal before the first request. The repair stays pending, in this run and in later
  * ones, until the second request has succeeded. A consumer that is to grow from one replica goes through the stages of
- * {@link ScaleUp}. The calls run on other threads than the engine.
+ * {@link ScaleUp} where {@link RescaleGuard} says so. The calls run on other threads than the engine.
  */
 public final class ConsumerRepairs {
 
@@ -114,36 +112,23 @@ public final class ConsumerRepairs {
     private Reply prepareGrowth(
             SavedConsumer saved, ConsumerState present, ParsedConsumerConfig wanted, ClusterSnapshot snapshot)
             throws QueryFault {
-        boolean hasSingleCopy = present.replicas() == present.members().size()
-                && (present.replicas() == 1
-                        || (present.replicas() == ScaleUp.INTERIM_REPLICAS
-                                && !present.members().stream().allMatch(Member::keepsUp)));
-        return hasSingleCopy ? prepareGrowth(saved, wanted, snapshot) : Reply.success("success");
+        return RescaleGuard.hasSingleCurrentReplica(present)
+                ? prepareGrowth(saved, wanted, snapshot)
+                : Reply.success("success");
     }
 
     /** Gives a consumer with one replica a second one if it needs that stage, and waits until that is current. */
     private Reply prepareGrowth(SavedConsumer saved, ParsedConsumerConfig wanted, ClusterSnapshot snapshot)
             throws QueryFault {
-        if (!needsSecondReplicaFirst(saved.stream(), wanted, snapshot)) {
+        Optional<StreamState> stream = saved.stream().in(snapshot);
+        if (stream.isEmpty() || !RescaleGuard.growsInStages(stream.get(), wanted.replicas(), snapshot)) {
             return Reply.success("success");
         }
         JetStreamApi.Response response = send(saved, wanted.withReplicas(ScaleUp.INTERIM_REPLICAS));
-        if (isGone(response) || response.hasError(ErrorCode.NO_LIMITS_FOR_TIER)) {
+        if (isGone(response)) {
             return response.toToleratedReply();
         }
         return response.isSuccess() ? awaitSecondReplica(saved) : response.toReply();
-    }
-
-    /** If the stream has an unreachable peer, the consumer could get that one, and would have no quorum with two. */
-    private static boolean needsSecondReplicaFirst(StreamId id, ParsedConsumerConfig wanted, ClusterSnapshot snapshot) {
-        ServerVersion version = snapshot.oldestVersion().orElse(ServerFact.SUPPORTED.since());
-        return id.in(snapshot)
-                .filter(stream -> stream.config().hasLimitsRetention())
-                .filter(stream -> RescaleGuard.countReachablePeers(stream, snapshot)
-                        == stream.members().size())
-                .map(stream -> wanted.replicas() == 0 ? stream.config().replicas() : wanted.replicas())
-                .filter(replicas -> ScaleUp.needsInterimReplicas(version, 1, replicas))
-                .isPresent();
     }
 
     private Reply awaitSecondReplica(SavedConsumer saved) throws QueryFault {
@@ -348,14 +333,20 @@ public final class ConsumerRepairs {
         return Reply.success(result);
     }
 
-    /** A consumer that is saved again, before it was restored, has a temporary number of replicas. */
-    private SavedConsumer save(StreamId stream, ConsumerState consumer, Change change) throws RecorderFault {
-        int originalReplicas = findPending(stream)
+    /** Returns the configured replicas that a consumer has when no repair of it is pending. */
+    public int originalReplicas(StreamId stream, ConsumerState consumer) {
+        return findPending(stream)
                 .filter(earlier -> earlier.name().equals(consumer.name()))
                 .map(earlier -> ParsedConsumerConfig.parse(earlier.config()).replicas())
                 .findFirst()
                 .orElse(consumer.replicas());
-        String config = consumer.parsedConfig().withReplicas(originalReplicas).toJson();
+    }
+
+    /** A consumer that is saved again, before it was restored, has a temporary number of replicas. */
+    private SavedConsumer save(StreamId stream, ConsumerState consumer, Change change) throws RecorderFault {
+        String config = consumer.parsedConfig()
+                .withReplicas(originalReplicas(stream, consumer))
+                .toJson();
         var saved = new SavedConsumer(stream, consumer.name(), config, change);
         if (!pending.contains(saved)) {
             journal.write(new Entry.ConsumerSaved(

@@ -76,7 +76,7 @@ public record DeletionRepeater(JetStreamApi api, StreamId stream, List<ServerNam
 
     /**
      * Returns a reply if no further batch may follow. The stream is checked between narrowing the requests and sending them,
-     * because its sequences start anew if a client creates it again.
+     * because its sequences are reset if a client recreates it.
      */
     private Optional<Reply> repeatBatch(List<ClientDeletion> batch, JsonNode original) throws QueryFault {
         // Whatever was published since has a higher sequence, and so is safe from every purge.

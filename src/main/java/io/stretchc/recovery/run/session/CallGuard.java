@@ -161,12 +161,14 @@ public record CallGuard(ApplySession session) {
             return Optional.of("the meta leader may not know the new tags of a server yet");
         }
         try {
-            Optional<String> unsafeGrowth = new RescaleGuard(
+            Optional<String> unsafeScaling = new RescaleGuard(
                             session.setup.cluster(),
-                            session.setup.topology().backbone().access().operator() != null)
+                            session.setup.topology().backbone().access().operator() != null,
+                            session.permanentlyLostServers(),
+                            session.consumerRepairs::originalReplicas)
                     .findObjection(repair.action(), snapshot);
-            if (unsafeGrowth.isPresent()) {
-                return unsafeGrowth;
+            if (unsafeScaling.isPresent()) {
+                return unsafeScaling;
             }
             Optional<String> undecided = checkReplicas(session.replicaGuard.forRepairAt(stalled), repair, snapshot);
             return undecided.isPresent() ? undecided : checkLimits(repair, /* isRetry= */ false, watchdog, snapshot);

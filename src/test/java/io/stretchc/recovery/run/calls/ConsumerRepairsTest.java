@@ -102,6 +102,19 @@ class ConsumerRepairsTest {
     }
 
     @Test
+    void aConsumerWhoseAccountRejectsTheSecondReplicaGetsNoThird() throws QueryFault {
+        var account = new ScriptedAccount("{}", "{\"error\":{\"code\":400,\"err_code\":10120}}");
+        ConsumerRepairs repairs = startRun(account);
+
+        Call.Reply reply = repairs.rescale(FOO, CONSUMERS, OLDEST).make();
+
+        assertThat(reply.mayHaveSucceeded()).isFalse();
+        assertThat(account.requests).noneMatch(request -> request.contains("replicas\":3"));
+        assertThat(repairs.originalReplicas(FOO, new ConsumerState("billing", true, 1, "{}", List.of(), null)))
+                .isEqualTo(3);
+    }
+
+    @Test
     void hundredsOfEphemeralConsumersWithoutALeaderAreDeletedBeforeTheStepTimesOut() throws QueryFault {
         var account = new ScriptedAccount();
         List<ConsumerState> watchers = IntStream.range(0, 500)

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A cluster whose accounts record each request, and answer from a list; once that is used up, with success. */
-final class ScriptedAccount implements Cluster, ClusterQuery {
+public final class ScriptedAccount implements Cluster, ClusterQuery {
     static final String ERROR = "{\"error\":{\"code\":503,\"err_code\":10008,\"description\":\"unavailable\"}}";
 
     /** The subject and the payload of each request. */
@@ -22,7 +22,7 @@ final class ScriptedAccount implements Cluster, ClusterQuery {
 
     private final Deque<String> answers;
 
-    ScriptedAccount(String... answers) {
+    public ScriptedAccount(String... answers) {
         this.answers = new ArrayDeque<>(List.of(answers));
     }
 
