@@ -16,9 +16,12 @@ import io.nats.client.api.Replica;
 import io.nats.client.api.StreamState;
 import io.stretchc.application.session.ExitCode;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,7 +153,7 @@ final class MirroredLossIT {
     }
 
     @Test
-    void haltedFormerOriginDoesNotKeepTheOtherStreamsFromRejoining() throws Exception {
+    void haltedFormerOriginIsParkedAndRejoinsAfterTheOtherStreams() throws Exception {
         try (var pair = new MirroredPair(home, VERSION, 3, FIRST_PORT, """
                 - { name: HALTED, account: APP, subjects: [halted], replicas: 3 }
                 - { name: LEDGER, account: APP, subjects: [ledger], replicas: 3 }
@@ -166,6 +169,13 @@ final class MirroredLossIT {
             Connection east = pair.connect(EAST);
             await().ignoreExceptions()
                     .until(() -> east.jetStream().publish("halted", new byte[1]).getSeqno() > 0);
+            String group = await().ignoreExceptions()
+                    .until(
+                            () -> east.jetStreamManagement()
+                                    .getStreamInfo("HALTED")
+                                    .getClusterInfo(),
+                            MirroredLossIT::isCurrent)
+                    .getRaftGroup();
             PublishOptions wrongId =
                     PublishOptions.builder().expectedLastMsgId("wrong").build();
             assertThatThrownBy(() -> east.jetStream().publish("halted", new byte[1], wrongId))
@@ -180,7 +190,33 @@ final class MirroredLossIT {
                     .isInstanceOf(Exception.class);
             assertThat(west.jetStream().publish("halted", new byte[1]).getSeqno())
                     .isPositive();
+
+            for (String server : findOrderOfRevival(pair)) {
+                pair.restartWithoutRaftLog(EAST, server, group);
+            }
+            JetStreamManagement revived = pair.connect(EAST).jetStreamManagement();
+            await().ignoreExceptions()
+                    .until(() -> isCurrent(revived.getStreamInfo("HALTED").getClusterInfo()));
+            assertThatThrownBy(() -> revived.jetStream().publish("halted", new byte[1]))
+                    .isInstanceOf(IOException.class);
+            assertThat(revived.getStreamInfo("HALTED").getConfiguration().getSubjects())
+                    .doesNotContain("halted");
+
+            pair.planAndApply();
+
+            assertThat(revived.getStreamInfo("HALTED").getConfiguration().getMirror())
+                    .isNotNull();
+            assertThat(revived.getStreamInfo("HALTED_TAIL_1").getStreamState().getMsgCount())
+                    .isPositive();
         }
+    }
+
+    private static List<String> findOrderOfRevival(MirroredPair pair) {
+        String advice = pair.run("status", "--in-site", EAST).unwrappedOut();
+        Matcher order = Pattern.compile("Then take `(\\w+)`, `(\\w+)`, `(\\w+)` in this order")
+                .matcher(advice);
+        assertThat(order.find()).as(advice).isTrue();
+        return List.of(order.group(1), order.group(2), order.group(3));
     }
 
     @Test

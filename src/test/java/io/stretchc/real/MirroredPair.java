@@ -143,6 +143,17 @@ public final class MirroredPair implements AutoCloseable {
         awaitJetStream(site);
     }
 
+    /** Restarts a server without the Raft log of a stream, as the advice for a halted one says. */
+    public void restartWithoutRaftLog(String site, String server, String group) throws IOException {
+        RealCluster servers = Objects.requireNonNull(running.get(site));
+        servers.shutDown(server);
+        Files.move(
+                home.resolve("data/" + server + "/jetstream/SYS/_js_/" + group),
+                Files.createTempDirectory(home, server).resolve(group));
+        servers.start("servers/" + server + ".conf");
+        awaitJetStream(site);
+    }
+
     public void setPrimary(String site) throws IOException {
         Path file = home.resolve("t.yaml");
         Files.writeString(file, Files.readString(file).replaceFirst("primary: \\w+", "primary: " + site));

@@ -6,7 +6,9 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.MirroredFile;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
@@ -70,6 +72,9 @@ final class LiveSites implements Sites {
     private static final Duration CALLS_IN_FLIGHT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration MOVE_CLIENTS_TIMEOUT = Duration.ofMinutes(5);
+
+    /** How long an update that nobody confirms waits for a rejection by the meta leader. */
+    private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(1);
 
     private final Console console;
     private final Connection connection;
@@ -176,6 +181,19 @@ final class LiveSites implements Sites {
         @Override
         public void waits(String what) {
             console.waits(what);
+        }
+    }
+
+    @Override
+    public void updateWithoutLeader(SiteName site, StreamId stream, String config) throws QueryFault {
+        Optional<JetStreamApiError> rejection = history.connections()
+                .find(site, stream.account())
+                .ask(MessageReader.LOCAL_API + ".STREAM.UPDATE." + stream.name(), config, REJECTION_TIMEOUT)
+                .error();
+        if (rejection.isPresent()) {
+            throw QueryFault.lost(Messages.format(
+                    "cannot change stream `%s` in site `%s`: %s",
+                    stream, site, Messages.sanitize(rejection.get().text())));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.StreamSpec;
@@ -11,11 +12,14 @@ import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Finds the changes that are left to give the streams of a site the form of a stage. It finds none once they have it. */
 public record RoleChanges(StageContext context) {
@@ -52,6 +56,22 @@ public record RoleChanges(StageContext context) {
             }
         }
         return changes.build();
+    }
+
+    /** Returns the configuration that parks each stream that has no leader, and would accept writes with one. */
+    public SortedMap<StreamId, String> parkLeaderless() {
+        var configs = new TreeMap<StreamId, String>();
+        for (StreamSpec declared : context.declaredStreams()) {
+            SiteStream stream = context.here(declared).orElse(null);
+            if (stream != null && !stream.hasLeader() && stream.acceptsWrites()) {
+                StreamChanges.Builder changes = context.newChanges();
+                changes.edit(stream, StreamForms.parked(declared), StreamForms.PARKING_SETTINGS);
+                for (StreamAction edit : changes.build().actions()) {
+                    configs.put(stream.id(), StreamEdit.apply(stream.config(), edit.settingChanges()));
+                }
+            }
+        }
+        return configs;
     }
 
     public StreamChanges recordRoles() {

@@ -29,6 +29,12 @@ public interface Sites {
     /** Has the engine apply changes in the site of a stage, and returns when they are made. */
     void apply(Stage stage, StreamChanges changes) throws ApplyFailure, QueryFault, RecorderFault;
 
+    /**
+     * Sends the configuration of a stream that has no leader. The meta group stores it, and each replica applies it. Only
+     * a leader would confirm that, so the next observation must (2.14.11, 2.15.4).
+     */
+    void updateWithoutLeader(SiteName site, StreamId stream, String config) throws QueryFault;
+
     /** Applies the plan of one cluster, as {@code apply} does. */
     void applySitePlan(Stage stage) throws ApplyFailure, QueryFault, RecorderFault;
 

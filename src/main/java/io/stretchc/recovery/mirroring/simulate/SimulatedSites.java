@@ -187,6 +187,11 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     }
 
     @Override
+    public void updateWithoutLeader(SiteName site, StreamId stream, String config) throws QueryFault {
+        get(site, stream).setConfig(config);
+    }
+
+    @Override
     public void applySitePlan(Stage stage) throws ApplyFailure {
         SiteName site = stage.site();
         if (stage.kind() == Stage.Kind.FENCE) {

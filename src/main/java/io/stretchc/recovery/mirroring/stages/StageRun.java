@@ -174,11 +174,12 @@ final class StageRun {
 
                         %s:%s
 
-                        Fix the cause, then run this command again to resume.""",
+                        Fix the cause, then run this command again to resume.%s""",
                         stage.id(),
                         stallTimeout().toSeconds(),
                         stage.title(),
-                        ApplyFailure.formatList(unmet));
+                        ApplyFailure.formatList(unmet),
+                        describeWayAroundHalt());
             }
             observations.discard();
             if (!hasApplied) {
@@ -189,6 +190,14 @@ final class StageRun {
                 interval = Collections.min(List.of(interval.multipliedBy(2), MAX_POLL_INTERVAL));
             }
         }
+    }
+
+    /** A plan does not know of a stream that has halted later, or in a site that was stopped. */
+    private String describeWayAroundHalt() {
+        boolean mayHaveHalted = observations.lastSeen().sites().values().stream()
+                .flatMap(site -> site.streams().values().stream())
+                .anyMatch(stream -> !stream.hasLeader());
+        return mayHaveHalted ? " If `stretchc status` shows that a stream has halted, create a new plan instead." : "";
     }
 
     static void pause(Clock clock, Duration duration) throws ApplyFailure {

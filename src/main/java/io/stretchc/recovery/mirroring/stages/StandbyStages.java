@@ -1,20 +1,20 @@
 package io.stretchc.recovery.mirroring.stages;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.platform.text.Messages;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.mirroring.RoleChanges;
 import io.stretchc.recovery.mirroring.Sites;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.StandbyGuards;
+import io.stretchc.recovery.mirroring.StreamChanges;
 import io.stretchc.recovery.mirroring.state.Promotion;
-import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.status.UnsupportedStreams;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Does the work of the stages that close the streams of a site, and keep them closed. */
 record StandbyStages(Sites sites, StageRun run, Consumer<String> warnings) {
@@ -24,40 +24,33 @@ record StandbyStages(Sites sites, StageRun run, Consumer<String> warnings) {
             if (context.isUndecided() && context.hasOpenStreams()) {
                 saveSettings(context);
             }
-            return new RoleChanges(withRevivedStreams(context)).park();
+            var roleChanges = new RoleChanges(withUnparkedStreams(context));
+            StreamChanges changes = roleChanges.park();
+            // The streams that accept writes now come first. An undo could not open a stream without a leader again.
+            if (changes.actions().isEmpty() && !context.isUndecided()) {
+                update(context.site(), roleChanges.parkLeaderless());
+            }
+            return changes;
         });
-        run.repeat(context -> {
-            warnOfUnparked(context);
-            return updateGuards(context);
-        });
+        run.repeat(this::updateGuards);
     }
 
-    /** A plan leaves out the halted streams, which accept no writes. One that has a leader again does. */
-    private static StageContext withRevivedStreams(StageContext context) {
-        List<String> halted = findLeftOut(context)
-                .filter(stream -> !stream.hasLeader())
-                .map(stream -> stream.id().path())
-                .toList();
-        return new StageContext(context.topology(), context.view().omitting(halted), context.state());
-    }
-
-    private static Stream<SiteStream> findLeftOut(StageContext context) {
-        return context.state().site(context.site()).stream()
+    /** A plan leaves out the halted streams. But each accepts writes as soon as it is revived, unless it is parked. */
+    private static StageContext withUnparkedStreams(StageContext context) {
+        List<String> parked = context.state().site(context.site()).stream()
                 .flatMap(site -> site.streams().values().stream())
-                .filter(stream ->
-                        context.view().omittedStreams().contains(stream.id().path()));
+                .filter(stream -> !stream.hasLeader() && stream.isParked())
+                .map(stream -> stream.id().path())
+                .filter(context.view().omittedStreams()::contains)
+                .toList();
+        return new StageContext(context.topology(), context.view().omitting(parked), context.state());
     }
 
-    private void warnOfUnparked(StageContext context) {
-        List<StreamId> open = findLeftOut(context)
-                .filter(SiteStream::acceptsWrites)
-                .map(SiteStream::id)
-                .toList();
-        if (!open.isEmpty()) {
-            warnings.accept(Messages.format("""
-                    %s cannot be parked in site `%s` without a leader, and would accept writes there once [it has|they have] one. \
-                    Run `plan` and `apply` right after the repair.""", open, context.site()));
-        }
+    private void update(SiteName site, Map<StreamId, String> configs) throws QueryFault {
+        sites.history().queryEach(List.copyOf(configs.entrySet()), config -> {
+            sites.updateWithoutLeader(site, config.getKey(), config.getValue());
+            return config;
+        });
     }
 
     /** Parking removes settings. The site that takes over needs them, and so does an undo, which asks no other site. */

@@ -5,6 +5,7 @@ import static io.stretchc.recovery.mirroring.simulate.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.simulate.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -14,9 +15,11 @@ import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.ModelOperator;
 import io.stretchc.recovery.mirroring.SitePlanner;
 import io.stretchc.recovery.mirroring.Situation;
+import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.run.ApplyFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -67,6 +70,43 @@ final class HaltedSiteStreamsTest {
         operator.apply(plan);
 
         assertThat(operator.sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+    }
+
+    @Test
+    void aFormerOriginIsParkedWithoutALeader() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+
+        operator.apply(operator.save(planWithHaltedOrders(operator, WEST)));
+
+        assertThat(operator.sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+        assertThat(operator.sites.get(EAST, SETTINGS).describe().isMirror()).isTrue();
+    }
+
+    @Test
+    void aHaltThatThePlanDoesNotKnowStopsItOnlyAfterTheParkingAndANewPlanContinues() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        ModelOperator.Saved plan = operator.plan();
+        operator.sites.leaderless.add(ORDERS);
+
+        assertThatThrownBy(() -> operator.apply(plan)).hasMessageContaining("has halted, create a new plan");
+        assertThat(operator.sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+
+        operator.apply(operator.save(planWithHaltedOrders(operator, WEST)));
+        assertThat(operator.sites.get(EAST, SETTINGS).describe().isMirror()).isTrue();
+    }
+
+    @Test
+    void aSwitchoverThatCanBeUndoneParksNoStreamWithoutALeader() throws StretchcException {
+        ModelOperator operator = Situation.SWITCHOVER.arrange();
+        ModelOperator.Saved plan = operator.plan();
+        ModelOperator.Saved fromParking = plan.withStages(plan.plan().stages().stream()
+                .dropWhile(stage -> stage.kind() != Stage.Kind.PARK)
+                .toList());
+        operator.sites.leaderless.add(ORDERS);
+
+        assertThatThrownBy(() -> operator.apply(fromParking)).isInstanceOf(ApplyFailure.class);
+
+        assertThat(operator.sites.acceptsWrites(EAST, ORDERS)).isTrue();
     }
 
     @Test
