@@ -51,8 +51,18 @@ final class ReplayCommandIT {
               - { name: west, servers: [{ name: west_1, ports: { client: %d } }] }
             accounts:
               - { name: SYS, system: true, users: [{ user: admin, password: { env: PASSWORD }, context: { name: admin } }] }
-              - { name: APP, users: [{ user: app, password: { env: PASSWORD }, context: { name: app } }] }
+              - name: APP
+                users: [{ user: app, password: { env: PASSWORD }, context: { name: app } }]
+                exports: [{ stream: sold }]
+                imports: [{ service: log, account: AUDIT, to: refunded }]
+              - name: AUDIT
+                users: [{ user: audit, password: { env: PASSWORD }, context: { name: audit } }]
+                exports: [{ service: log }]
+                imports: [{ stream: sold, account: APP }]
             streams:
+              - { name: SALES, account: APP, subjects: [sales], replicas: 1, republish: { src: sales, dest: sold } }
+              - { name: REFUNDS, account: APP, subjects: [refunds], replicas: 1, republish: { src: refunds, dest: refunded } }
+              - { name: LOG, account: AUDIT, subjects: [sold, log], replicas: 1 }
               - { name: ORDERS, account: APP, subjects: ["orders.>"], replicas: 1 }
               - { kv: SETTINGS, account: APP, replicas: 1 }
               - { name: EVENTS, account: APP, subjects: [events], replicas: 1, republish: { src: events, dest: copies } }
@@ -68,7 +78,11 @@ final class ReplayCommandIT {
     @BeforeEach
     void deploy() throws Exception {
         environment.put("PASSWORD", PASSWORD);
-        environment.put("PASSWORD_APP", "[\"nats-leaf://link-APP:%s@127.0.0.1:%d\"]".formatted(PASSWORD, LINK_PORT));
+        for (String account : List.of("APP", "AUDIT")) {
+            environment.put(
+                    "PASSWORD_" + account,
+                    "[\"nats-leaf://link-%s:%s@127.0.0.1:%d\"]".formatted(account, PASSWORD, LINK_PORT));
+        }
         environment.put("STRETCHC_STATE", path("state"));
         declarePrimary("east");
         succeed("compile", path("shop.yaml"), "--out", path("out"));
@@ -240,6 +254,31 @@ final class ReplayCommandIT {
         }
     }
 
+    @Test
+    void streamIsRefusedIfItsCopiesReachAnotherAccount() throws Exception {
+        stop("west");
+        try (TestClient east = connect("east");
+                TestClient audit = connect("east", "audit")) {
+            east.connection().jetStream().publish("sales", new byte[1]);
+            east.connection().jetStream().publish("refunds", new byte[1]);
+            await().until(() -> lastSequenceOf(audit, "LOG") == 2);
+        }
+        failOverAndRejoin();
+        try (TestClient audit = connect("west", "audit")) {
+            CommandRun partial = run("replay", path("shop.yaml"), "--yes");
+
+            assertThat(partial.code()).as("%s", partial).isEqualTo(ExitCode.DIFFERENT.number());
+            assertThat(partial.err())
+                    .contains("cannot replay `APP/SALES_TAIL_1`", "`sold`")
+                    .contains("cannot replay `APP/REFUNDS_TAIL_1`", "`refunded`");
+            assertThat(lastSequenceOf(audit, "LOG")).isEqualTo(2);
+
+            succeed("replay", path("shop.yaml"), "--yes", "--allow-duplicates");
+
+            await().until(() -> lastSequenceOf(audit, "LOG") == 4);
+        }
+    }
+
     private void failOverAndRejoin() throws Exception {
         stop("east");
         start("west");
@@ -251,9 +290,13 @@ final class ReplayCommandIT {
     }
 
     private static long lastSequenceOfCopies(TestClient site) throws Exception {
+        return lastSequenceOf(site, "COPIES");
+    }
+
+    private static long lastSequenceOf(TestClient site, String stream) throws Exception {
         return site.connection()
                 .jetStreamManagement()
-                .getStreamInfo("COPIES")
+                .getStreamInfo(stream)
                 .getStreamState()
                 .getLastSequence();
     }
@@ -346,9 +389,13 @@ final class ReplayCommandIT {
     }
 
     private static TestClient connect(String site) {
+        return connect(site, "app");
+    }
+
+    private static TestClient connect(String site, String user) {
         return TestClient.connect(Options.builder()
                 .server("nats://127.0.0.1:" + (site.equals("east") ? EAST_PORT : WEST_PORT))
-                .userInfo("app", PASSWORD)
+                .userInfo(user, PASSWORD)
                 .build());
     }
 

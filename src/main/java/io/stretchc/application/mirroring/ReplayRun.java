@@ -8,6 +8,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.RawStream;
+import io.stretchc.cluster.observe.monitoring.OutboundSubjects;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.NextStep;
@@ -32,6 +33,7 @@ import io.stretchc.render.mirroring.TextReplay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -160,6 +162,9 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
         if (risk.isEmpty()) {
             risk = findRiskToReceivers(connections, promotions, tail, replay);
         }
+        if (risk.isEmpty()) {
+            risk = findRiskToOtherAccounts(connections, advice, tail.stream());
+        }
         risk.ifPresent(cause -> console.printError(Messages.format(
                 "cannot replay `%s`: messages could arrive twice\n\n%s To accept duplicates, add `--allow-duplicates`.",
                 tail.tail(), cause)));
@@ -224,6 +229,28 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
             }
         }
         return Optional.empty();
+    }
+
+    /** The servers are asked, and not the topology, whose exports and imports may not be applied yet. */
+    private static Optional<String> findRiskToOtherAccounts(
+            SiteConnections connections, TailReplay advice, StreamId stream) throws QueryFault {
+        var republishing = new Republishing(advice.state(), advice.primary());
+        if (!republishing.mayHaveReceiversInOtherAccounts(stream)) {
+            return Optional.empty();
+        }
+        ApplyCluster cluster = connections.cluster(advice.primary());
+        String systemAccount =
+                advice.topology().source().access().systemAccountName().orElse("");
+        Optional<SortedSet<String>> outbound = new OutboundSubjects(cluster.system(), systemAccount)
+                .read(stream.account(), cluster.look().ownClusterServers());
+        if (outbound.isEmpty()) {
+            return Optional.of(Messages.format("""
+                    It is unknown whether streams of other accounts store these messages too: a server of site `%s` has \
+                    not reported the exports and imports of account `%s`. Run this command again when all respond.""", advice.primary(), stream.account()));
+        }
+        return republishing.findReached(stream, outbound.get()).map(subject -> Messages.format("""
+                Messages of `%s`, or their republished copies, reach other accounts through the export or import of \
+                `%s`. A stream there may already have them, or get them from its own saved stream.""", stream, subject));
     }
 
     /** Returns whether a reachable site may have saved streams that were not listed. */

@@ -5,12 +5,15 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SavedTail;
+import io.stretchc.recovery.mirroring.state.SiteState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Which streams of the primary store what others republish. Both have saved such a message, and a replay to the first
@@ -49,7 +52,7 @@ public record Republishing(MirroredState state, SiteName primary) {
                 .findFirst();
     }
 
-    /** Returns the streams that store what a stream republishes, directly or through others. */
+    /** Returns the streams of its account that store what a stream republishes, directly or through others. */
     public List<SiteStream> findReceivers(StreamId sender) {
         var reached = new ArrayList<>(List.of(sender));
         var receivers = new ArrayList<SiteStream>();
@@ -64,6 +67,26 @@ public record Republishing(MirroredState state, SiteName primary) {
             }
         }
         return receivers;
+    }
+
+    /** Returns whether another account than that of a stream has, or may have, a stream that could store its messages. */
+    public boolean mayHaveReceiversInOtherAccounts(StreamId sender) {
+        SiteState site = state.site(primary).orElseThrow();
+        return !site.evidence().isYes()
+                || site.streams().values().stream()
+                        .anyMatch(stream -> !stream.id().account().equals(sender.account())
+                                && stream.holdsApplicationData(primary));
+    }
+
+    /** Returns one of these subjects to which a replay to a stream publishes, itself or through any that republishes. */
+    public Optional<String> findReached(StreamId sender, Collection<String> subjects) {
+        Stream<String> own = state.find(primary, sender).orElseThrow().form().subjects().stream();
+        Stream<String> republished = Stream.concat(
+                        Stream.of(sender), findReceivers(sender).stream().map(SiteStream::id))
+                .flatMap(id -> findDestination(id).stream());
+        return Stream.concat(own, republished)
+                .flatMap(published -> subjects.stream().filter(subject -> Subjects.overlap(subject, published)))
+                .findFirst();
     }
 
     /** Returns the subjects whose messages a stream republishes, if it republishes any. */

@@ -94,7 +94,8 @@ public record TailReplay(MirroredTopology topology, MirroredState state, SiteNam
 
     /**
      * Returns the steps that replay a tail through a source. There are none where a source does harm: it would overwrite
-     * newer values, transform subjects a second time, start TTLs again, or repeat what was replayed before.
+     * newer values, transform subjects a second time, start TTLs again, republish without a check of the
+     * receivers, or repeat what was replayed before.
      */
     public List<NextStep> findManualSteps(SavedTail tail) {
         if (tail.state() != SavedTail.ReplayState.NOT_BEGUN
@@ -129,7 +130,12 @@ public record TailReplay(MirroredTopology topology, MirroredState state, SiteNam
     private static boolean isPlainLog(SiteStream stream) {
         JsonNode config = JsonText.parseOrMissing(stream.config());
         return new StreamName(stream.id().name()).bucketSubjects().isEmpty()
-                && Stream.of("subject_transform", "allow_rollup_hdrs", "allow_msg_ttl", "max_msgs_per_subject")
+                && Stream.of(
+                                "subject_transform",
+                                "republish",
+                                "allow_rollup_hdrs",
+                                "allow_msg_ttl",
+                                "max_msgs_per_subject")
                         .noneMatch(setting -> ApiValues.isSet(setting, config.path(setting)));
     }
 

@@ -85,6 +85,7 @@ class TailReplayTest {
                 "{\"max_msgs_per_subject\": 1}",
                 "{\"allow_rollup_hdrs\": true}",
                 "{\"allow_msg_ttl\": true}",
+                "{\"republish\": {\"dest\": \"copy.>\"}}",
                 "{\"subject_transform\": {\"dest\": \"x.>\"}}"
             })
     void noSourceIsOfferedWhereItWouldDoHarm(String settings) {
@@ -111,13 +112,37 @@ class TailReplayTest {
     }
 
     @Test
-    void noSourceIsOfferedWhereAnotherStreamWouldGetMessagesTwice() {
-        sites.origin().config.putObject("republish").put("dest", "copy.>");
+    void noSourceIsOfferedForAStreamToWhichAnotherRepublishes() {
+        StatusFixture.Stored sender = addStreamWithTail("SENDER", "sender");
         assertThat(manualCommands()).isNotEmpty();
 
-        addStreamWithTail("COPY", "copy.>");
+        sender.config.putObject("republish").put("dest", "orders.copy");
 
         assertThat(manualCommands()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders.new, true", "copy.*, true", "archive.>, true", "jobs.>, false"})
+    void aReplayReachesItsOwnSubjectsAndEveryDestinationOfItsCopies(String subject, boolean isReached) {
+        sites.origin().config.putObject("republish").put("dest", "copy.>");
+        addStreamWithTail("COPY", "copy.a.x").config.putObject("republish").put("dest", "archive.all");
+
+        assertThat(new Republishing(sites.state(), EAST)
+                        .findReached(ORDERS, List.of(subject))
+                        .isPresent())
+                .isEqualTo(isReached);
+    }
+
+    @Test
+    void onlyAStreamOfAnApplicationCanBeAReceiverInAnotherAccount() {
+        sites.stream(EAST, new StreamId("AUDIT", "KV_stretchc_east"));
+        assertThat(new Republishing(sites.state(), EAST).mayHaveReceiversInOtherAccounts(ORDERS))
+                .isFalse();
+
+        sites.stream(EAST, new StreamId("AUDIT", "LOG"));
+
+        assertThat(new Republishing(sites.state(), EAST).mayHaveReceiversInOtherAccounts(ORDERS))
+                .isTrue();
     }
 
     @CanIgnoreReturnValue
