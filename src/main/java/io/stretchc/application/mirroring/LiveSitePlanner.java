@@ -168,9 +168,10 @@ record LiveSitePlanner(
                 DisplayedArgument.quote(file.name()) + connection.forSite(site).toArguments();
         return new PlanResult.Refused(refused.reasons().stream()
                 .map(refusal -> new Refusal(
-                        refusal.reason(),
-                        Messages.format("Site `%s`: %s", site, refusal.problem()),
-                        refusal.suggestedRemedy().render(arguments)))
+                                refusal.reason(),
+                                Messages.format("Site `%s`: %s", site, refusal.problem()),
+                                refusal.suggestedRemedy().render(arguments))
+                        .withHaltedStream(refusal.haltedStream()))
                 .toList());
     }
 

@@ -7,6 +7,7 @@ import io.stretchc.language.diag.Issue;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param suggestedRemedy the remedy; its text is empty if the description of the problem contains it
  * @param serversWithoutStandIn the lost servers for which the topology must declare stand-ins before there can be a
  *     plan; empty if the refusal is about something else
+ * @param haltedStream the stream whose halt is the reason; null if there is another
  */
-public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, List<ServerName> serversWithoutStandIn)
+public record Refusal(
+        Reason reason,
+        String problem,
+        Remedy suggestedRemedy,
+        List<ServerName> serversWithoutStandIn,
+        @Nullable StreamId haltedStream)
         implements Issue {
     public Refusal(Reason reason, String problem, Remedy remedy) {
-        this(reason, problem, remedy, List.of());
+        this(reason, problem, remedy, List.of(), null);
     }
 
     /** Creates a refusal whose remedy is always shown as it is. */
@@ -68,7 +75,11 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
     }
 
     public Refusal withServersWithoutStandIn(List<ServerName> servers) {
-        return new Refusal(reason, problem, suggestedRemedy, servers);
+        return new Refusal(reason, problem, suggestedRemedy, servers, haltedStream);
+    }
+
+    public Refusal withHaltedStream(@Nullable StreamId stream) {
+        return new Refusal(reason, problem, suggestedRemedy, serversWithoutStandIn, stream);
     }
 
     /** The kinds of reasons. */

@@ -49,7 +49,7 @@ final class HaltedSiteStreams {
             return reasons;
         }
         refusals.addAll(reasons);
-        addLeaderless(site, stream -> true);
+        addLeaderless(site, stream -> reasons.stream().anyMatch(refusal -> stream.equals(refusal.haltedStream())));
         return List.of();
     }
 

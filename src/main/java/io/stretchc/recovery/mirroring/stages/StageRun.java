@@ -11,6 +11,7 @@ import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -76,6 +77,10 @@ final class StageRun {
             return List.of();
         });
         return observations.current();
+    }
+
+    boolean isPostponed(StreamId stream) {
+        return postponed.ids().contains(stream);
     }
 
     /** Applies changes until there are none left. */

@@ -35,15 +35,18 @@ record StandbyStages(Sites sites, StageRun run, Consumer<String> warnings) {
         run.repeat(this::updateGuards);
     }
 
-    /** A plan leaves out the halted streams. But each accepts writes as soon as it is revived, unless it is parked. */
-    private static StageContext withUnparkedStreams(StageContext context) {
-        List<String> parked = context.state().site(context.site()).stream()
+    /**
+     * A plan leaves out the halted streams, but each accepts writes as soon as it is revived, unless it is parked. The
+     * postponed streams stay out: the other site does not open them.
+     */
+    private StageContext withUnparkedStreams(StageContext context) {
+        List<String> omitted = context.state().site(context.site()).stream()
                 .flatMap(site -> site.streams().values().stream())
-                .filter(stream -> !stream.hasLeader() && stream.isParked())
+                .filter(stream -> run.isPostponed(stream.id()) || (!stream.hasLeader() && stream.isParked()))
                 .map(stream -> stream.id().path())
                 .filter(context.view().omittedStreams()::contains)
                 .toList();
-        return new StageContext(context.topology(), context.view().omitting(parked), context.state());
+        return new StageContext(context.topology(), context.view().omitting(omitted), context.state());
     }
 
     private void update(SiteName site, Map<StreamId, String> configs) throws QueryFault {

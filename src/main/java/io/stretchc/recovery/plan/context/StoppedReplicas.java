@@ -52,7 +52,8 @@ public record StoppedReplicas(PlanningContext context) {
     public List<Refusal> refuseHaltedStreams() {
         return HaltedStream.in(context.snapshot()).stream()
                 .map(HaltedStreamAdvice::new)
-                .map(advice -> new Refusal(Refusal.Reason.STREAM_HALTED, advice.describe(), advice.remedy()))
+                .map(advice -> new Refusal(Refusal.Reason.STREAM_HALTED, advice.describe(), advice.remedy())
+                        .withHaltedStream(StreamId.of(advice.halted().stream())))
                 .toList();
     }
 }

@@ -37,7 +37,8 @@ final class HaltedSiteStreamsTest {
         @Override
         public PlanResult plan(SiteView view) throws QueryFault {
             return view.site().equals(site)
-                    ? new PlanResult.Refused(List.of(new Refusal(Refusal.Reason.STREAM_HALTED, "halted", "")))
+                    ? new PlanResult.Refused(
+                            List.of(new Refusal(Refusal.Reason.STREAM_HALTED, "halted", "").withHaltedStream(ORDERS)))
                     : others.plan(view);
         }
 
@@ -70,6 +71,18 @@ final class HaltedSiteStreamsTest {
         operator.apply(plan);
 
         assertThat(operator.sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+    }
+
+    @Test
+    void aStreamThatOnlyAwaitsAnElectionIsNotLeftOut() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        operator.sites.leaderless.add(SETTINGS);
+        ModelOperator.Saved plan = operator.save(planWithHaltedOrders(operator, WEST));
+        operator.sites.leaderless.remove(SETTINGS);
+
+        operator.apply(plan);
+
+        assertThat(operator.sites.get(EAST, SETTINGS).describe().isMirror()).isTrue();
     }
 
     @Test
