@@ -346,6 +346,7 @@ placed() {
 DAMAGE_ALLOWED='*'
 # unequal_replicas NAME=VALUE...: reads the reports of the servers. Prints a line for each stream with a leader whose
 # replicas do not report the same first sequence and the same number of removed messages, or are ahead of the leader.
+# Replicas with gaps that end at the same sequence must also have the same size.
 #   STREAM    only this stream; otherwise those with a replica on SERVER, and of them only those with this STORAGE
 unequal_replicas() {
   env STREAM= SERVER= STORAGE= "$@" awk '
@@ -364,6 +365,7 @@ unequal_replicas() {
         messages = number(state, "messages"); last = number(state, "last_seq")
         replica[id, server] = sprintf("starts at sequence %.0f and has removed %.0f", messages ? number(state, "first_seq") : last + 1, last - messages)
         end[id, server] = last
+        size[id, server] = messages && last - number(state, "first_seq") >= messages ? number(state, "bytes") : 0
         holders[id] = holders[id] "\t" server
         if (text(part[i], "leader") == server) { leader[id] = server; report[id] = part[i] }
       }
@@ -377,6 +379,8 @@ unequal_replicas() {
           if (end[id, holder[i]] > end[id, leader[id]]) printf "%s\t%s ends at sequence %.0f; its leader %s at %.0f\n", id, holder[i], end[id, holder[i]], leader[id], end[id, leader[id]]
           else if (replica[id, holder[i]] != replica[id, leader[id]])
             print id "\t" holder[i] " " replica[id, holder[i]] "; its leader " leader[id] " " replica[id, leader[id]]
+          else if (end[id, holder[i]] == end[id, leader[id]] && size[id, holder[i]] != size[id, leader[id]])
+            printf "%s\t%s has other gaps and %.0f bytes; its leader %s has %.0f\n", id, holder[i], size[id, holder[i]], leader[id], size[id, leader[id]]
         }
       }
       exit NR == 0

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -145,7 +146,19 @@ public record ReplicaDamage(
             clauses.add(Messages.format("%s [has|have] messages that another replica has removed or lost", stale));
         }
         return (clauses.isEmpty() ? "The replicas differ" : String.join(", and ", clauses)) + ": "
-                + stream.describeReplicas() + ".";
+                + stream.describeReplicas() + "." + describeSizes();
+    }
+
+    /** Returns a further sentence if the counts do not show the difference. */
+    private String describeSizes() {
+        List<Replica> replicas = stream.live().replicas();
+        if (replicas.stream()
+                .noneMatch(one -> replicas.stream().anyMatch(other -> ReplicaReadings.haveOtherGaps(one, other)))) {
+            return "";
+        }
+        return replicas.stream()
+                .map(replica -> Messages.format("%s bytes on `%s`", replica.bytes(), replica.server()))
+                .collect(Collectors.joining(", ", " Equal counts have different sizes: ", "."));
     }
 
     /** Says why the complete replicas count as such, in a sentence. There must be some. */

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * other. A replica lacks messages if every one of its readings is worse than every reading of another replica. One
  * overlap disproves a difference, and {@value #CONCLUSIVE_COUNT} readings without any confirm it.
  *
- * <p>No server reports which sequences a follower has deleted. Replicas that lack equally many messages between the same
- * first and last sequence therefore look alike.
+ * <p>No server reports which sequences a follower has deleted. Among replicas that lack equally many messages between the
+ * same first and last sequence, only their sizes show that they lack different ones. Each then lacks messages of the other.
  */
 public final class ReplicaReadings {
 
@@ -110,6 +110,7 @@ public final class ReplicaReadings {
                         pair.other.server(),
                         pair.keepsAcknowledged(),
                         pair.endsEarlierAlthoughCurrent()))
+                .distinct()
                 .toList();
         List<ServerName> behind = differing.stream()
                 .filter(pair -> !pair.isComparable())
@@ -152,7 +153,8 @@ public final class ReplicaReadings {
     /** Returns the pairs that need a comparison. */
     private Stream<Pair> pairs() {
         List<Replica> latest = readings.get(readings.size() - 1);
-        if (latest.stream().allMatch(replica -> replica.hasSameCounts(latest.get(0)))) {
+        if (latest.stream()
+                .allMatch(replica -> replica.hasSameCounts(latest.get(0)) && !haveOtherGaps(replica, latest.get(0)))) {
             return Stream.empty();
         }
         List<Series> peers = stream.live().replicas().stream()
@@ -168,6 +170,15 @@ public final class ReplicaReadings {
                 .flatMap(own -> references.stream()
                         .filter(other -> !other.server().equals(own.server()))
                         .map(other -> new Pair(own, other, config)));
+    }
+
+    /**
+     * Returns whether two readings have equally many gaps in the same range, but not the same size. The size is that of the
+     * uncompressed messages. Without gaps the sequences are the same, and another size has another cause, such as a subject
+     * transform that each server began to apply at its own time.
+     */
+    static boolean haveOtherGaps(Replica one, Replica other) {
+        return one.hasSameCounts(other) && one.countGaps() > 0 && one.bytes() != other.bytes();
     }
 
     private Series seriesOf(Replica observed) {
@@ -218,6 +229,10 @@ public final class ReplicaReadings {
         boolean hasGaps() {
             return max(Replica::countGaps) > 0;
         }
+
+        boolean isConstant() {
+            return readings.stream().allMatch(reading -> reading.hasSameCounts(readings.get(0)));
+        }
     }
 
     /** The question whether the {@code own} replica lacks messages that the {@code other} has. */
@@ -240,7 +255,7 @@ public final class ReplicaReadings {
             if (other.max(Replica::messages) == 0 || isOtherStillRemovingAcknowledged()) {
                 return false;
             }
-            if (endsEarlierAlthoughCurrent()) {
+            if (endsEarlierAlthoughCurrent() || hasOtherGaps()) {
                 return true;
             }
             boolean startsLater = own.isAlwaysAbove(other, Replica::startSequence);
@@ -253,6 +268,23 @@ public final class ReplicaReadings {
                     || hasFewerMessages();
         }
 
+        /**
+         * Returns whether the two were read with the same counts, and had other gaps whenever they were. Each replica removes
+         * acknowledged messages, and those with a TTL, in its own order, so such a stream must be at rest.
+         */
+        private boolean hasOtherGaps() {
+            boolean removesInOwnOrder = isConsumedAway(stream) || config.allowsMessageTtl();
+            if (removesInOwnOrder && !(own.isConstant() && other.isConstant())) {
+                return false;
+            }
+            List<Boolean> results = own.readings().stream()
+                    .flatMap(ours -> other.readings().stream()
+                            .filter(ours::hasSameCounts)
+                            .map(theirs -> haveOtherGaps(ours, theirs)))
+                    .toList();
+            return !results.isEmpty() && !results.contains(false);
+        }
+
         /** A replica that is behind still has what was removed since, and lacks what was published since. */
         boolean isComparable() {
             boolean hasOtherCaughtUp = other.max(Replica::lastSequence) >= own.min(Replica::lastSequence);
@@ -263,8 +295,8 @@ public final class ReplicaReadings {
         }
 
         /**
-         * Returns whether the same counts come with different sizes. That only keeps the two from forming a majority: by
-         * itself, it could also be an error in a server's accounting.
+         * Returns whether the same counts come with different sizes. Even without gaps, that keeps the two from forming a
+         * majority.
          */
         boolean haveOtherMessages() {
             return IntStream.range(0, readings.size()).allMatch(index -> {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares replicas that replay one log of publishes and acknowledgements, and that are read at different positions. */
 final class ReplicaReadingsTest {
@@ -178,6 +179,60 @@ final class ReplicaReadingsTest {
                 compareIdle("limits", "", replica(0, 178, 1, 180), replica(1, 179, 1, 180), larger);
 
         assertThat(lackingIn(comparison)).isEqualTo(SERVERS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"limits", "workqueue", "interest"})
+    void equalCountsWithAnotherSizeAreOtherGaps(String retention) {
+        ClusterSnapshot snapshot = snapshotOf(retention, "", withOneLarger(179, 180));
+        StreamState stream = snapshot.streams().get(0);
+
+        ReplicaDamage damage = ReplicaDamage.from(
+                        snapshot,
+                        stream,
+                        ReplicaReadings.compareIdle(snapshot, stream).orElseThrow())
+                .orElseThrow();
+
+        assertThat(damage.completeServers()).containsExactly(SERVERS.get(0), SERVERS.get(1));
+        assertThat(damage.lackingServers()).containsExactly(SERVERS.get(2));
+        assertThat(damage.staleServers()).containsExactly(SERVERS.get(2));
+        assertThat(damage.serversToSave()).containsExactly(SERVERS.get(2));
+        assertThat(damage.describe()).contains("different sizes");
+    }
+
+    @Test
+    void anotherSizeWithoutGapsIsNoDifference() {
+        assertThat(firstReading("limits", "", withOneLarger(180, 180)).conclude())
+                .contains(ComparedReplicas.MATCHING);
+    }
+
+    @Test
+    void otherGapsAreFoundWhileClientsWrite() {
+        ReplicaReadings readings = firstReading("limits", "", withOneLarger(179, 180));
+        for (int round = 1; round < ReplicaReadings.CONCLUSIVE_COUNT; round++) {
+            assertThat(readings.conclude()).isEmpty();
+            long last = 180 + round * 10L;
+            readings = readings.followedBy(List.of(
+                    replica(0, last - 1, 1, last),
+                    replica(1, last - 2, 1, last - 1),
+                    replica(2, last - 3, 1, last - 2)));
+        }
+
+        assertThat(lackingIn(readings.conclude().orElseThrow())).contains(SERVERS.get(2));
+    }
+
+    @Test
+    void acknowledgementsThatAreAppliedInAnotherOrderAreNoDifference() {
+        ReplicaReadings readings = firstReading("workqueue", "", withOneLarger(179, 180));
+
+        assertThat(readings.followedBy(withOneLarger(178, 180)).conclude()).contains(ComparedReplicas.MATCHING);
+    }
+
+    private static List<Replica> withOneLarger(long messages, long last) {
+        return List.of(
+                replica(0, messages, 1, last),
+                replica(1, messages, 1, last),
+                new Replica(SERVERS.get(2), messages, messages * 10 + 1, 1, last));
     }
 
     @Test

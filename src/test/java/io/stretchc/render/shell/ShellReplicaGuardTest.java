@@ -43,7 +43,7 @@ final class ShellReplicaGuardTest {
     @TempDir
     Path home;
 
-    /** A state is the message count, the first and the last sequence, each with its growth between two readings. */
+    /** A state is the message count, the first and the last sequence, and optionally the size, each with its growth between two readings. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             idle                       | 100 1 100               | 100 1 100               | passes
@@ -51,6 +51,9 @@ final class ShellReplicaGuardTest {
             busy log with a gap        | 100+50 1 100+50         | 90+50 1 97+50           | stops
             lost first block           | 90+50 11 100+50         | 100+50 1 100+50         | stops
             different blocks lost      | 90 11 100               | 90 1 100                | stops
+            same gaps                  | 99 1 100 990            | 99 1 100 990            | passes
+            other gaps                 | 99 1 100 990            | 99 1 100 991            | stops
+            other size without gaps    | 100 1 100 990           | 100 1 100 991           | passes
             empty leader               | 0 0 0                   | 100 1 100               | stops
             missed purge               | 0 101 100               | 30 71 100               | stops
             at its limit, equal once   | 100 51+50 150+50        | 100 48+51 147+51        | passes
@@ -107,7 +110,7 @@ final class ShellReplicaGuardTest {
     }
 
     private static String report(String server, String state, int round) {
-        long[] values = Stream.of(state.split(" ", -1))
+        long[] values = Stream.of((state + " 0").split(" ", -1))
                 .map(value -> (value + "+0").split("\\+", -1))
                 .mapToLong(terms -> Long.parseLong(terms[0]) + round * Long.parseLong(terms[1]))
                 .toArray();
@@ -115,8 +118,8 @@ final class ShellReplicaGuardTest {
                 {"server":{"name":"%s","host":"h","id":"N"},"data":{"account_details":[{"name":"shop","id":"APP",\
                 "stream_detail":[{"name":"S","created":"","cluster":{"name":"C","leader":"n1",\
                 "replicas":[{"name":"n2","current":true}]},"config":{"name":"S","retention":"limits","max_age":0,\
-                "storage":"file"},"state":{"messages":%s,"first_seq":%s,"last_seq":%s}}]}]}}
-                """.formatted(server, values[0], values[1], values[2]);
+                "storage":"file"},"state":{"messages":%s,"first_seq":%s,"last_seq":%s,"bytes":%s}}]}]}}
+                """.formatted(server, values[0], values[1], values[2], values[3]);
     }
 
     private String compare(String selection, String damageAllowed) throws Exception {
