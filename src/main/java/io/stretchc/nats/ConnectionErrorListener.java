@@ -5,10 +5,14 @@ import io.nats.client.ErrorListener;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +20,16 @@ import org.jspecify.annotations.Nullable;
 /** Collects the errors of a connection, which the library would otherwise write to the terminal. */
 final class ConnectionErrorListener implements ErrorListener {
     private static final int MAX_EXCEPTIONS = 20;
+    private static final Pattern DENIAL = Pattern.compile("(?i)permissions violation for publish to \"([^\"]+)\"");
+
     /** Completes with the connection, or with the reason why there is none. */
     final CompletableFuture<Connection> outcome = new CompletableFuture<>();
 
     private final List<Exception> exceptions = new ArrayList<>();
+
+    /** For each subject, the {@link System#nanoTime} at which a server last refused a message for lack of permission. */
+    private final Map<String, Long> denials = new HashMap<>();
+
     private String lastError = "";
     private boolean hasTimedOut;
 
@@ -27,6 +37,10 @@ final class ConnectionErrorListener implements ErrorListener {
     public synchronized void errorOccurred(Connection connection, String error) {
         lastError = error;
         hasTimedOut |= error.toLowerCase(Locale.ROOT).contains("authentication timeout");
+        Matcher denial = DENIAL.matcher(error);
+        if (denial.find()) {
+            denials.put(denial.group(1), System.nanoTime());
+        }
         if (isRejected()) {
             outcome.completeExceptionally(new IOException("refused"));
         }
@@ -37,6 +51,12 @@ final class ConnectionErrorListener implements ErrorListener {
         if (exceptions.size() < MAX_EXCEPTIONS) {
             exceptions.add(e);
         }
+    }
+
+    /** Returns whether a server has refused a message to the subject since a {@link System#nanoTime}. */
+    synchronized boolean hasDenied(String subject, long sinceNanos) {
+        Long latest = denials.get(subject);
+        return latest != null && latest - sinceNanos >= 0;
     }
 
     synchronized boolean isRejected() {

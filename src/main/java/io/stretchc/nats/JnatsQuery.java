@@ -220,6 +220,10 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                     if (connection.getStatus() == Connection.Status.CLOSED) {
                         throw new IOException("closed", e);
                     }
+                    if (isDenied(subject, start)) {
+                        answer.cancel(false);
+                        return new Reply.Denied();
+                    }
                     boolean lost = subject.startsWith(MONITORING_PREFIX) && monitor.reconnects() != reconnects;
                     if (lost || remainingNanos <= 0 || isFutile.getAsBoolean()) {
                         answer.cancel(false);
@@ -228,6 +232,13 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                 }
             }
         });
+    }
+
+    /** A server drops a request without permission, and reports that only as an error of the connection. */
+    private boolean isDenied(String subject, long start) {
+        return subject.startsWith(MONITORING_PREFIX)
+                && connection.getOptions().getErrorListener() instanceof ConnectionErrorListener errors
+                && errors.hasDenied(subject, start);
     }
 
     /**

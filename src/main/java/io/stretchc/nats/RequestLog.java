@@ -54,6 +54,9 @@ record RequestLog(String subject, int requestBytes, long startNanos) {
         if (reply instanceof Reply.NobodyThere) {
             return "no responders";
         }
+        if (reply instanceof Reply.Denied) {
+            return "not permitted";
+        }
         return reply instanceof Reply.TimedOut ? "timed out" : "connection lost";
     }
 

@@ -174,6 +174,20 @@ final class ConnectionIT {
         }
     }
 
+    @Test
+    void aMonitoringRequestWithoutPermissionIsDeniedAndDoesNotTimeOut() throws Exception {
+        var settings = new ConnectionSettings(List.of("nats://127.0.0.1:24541"), "sys", "right");
+        String users = USERS.replace("right", "right, permissions: { publish: { deny: \"$SYS.REQ.SERVER.*.RAFTZ\" } }");
+        try (var n1 = startServer("n1", 24541, users);
+                var query = JnatsQuery.connect(settings)) {
+            String prefix = "$SYS.REQ.SERVER." + query.serverId();
+
+            assertThat(query.ask(prefix + ".RAFTZ", "", Duration.ofMinutes(1))).isInstanceOf(Reply.Denied.class);
+            assertThat(query.ask(prefix + ".VARZ", "", Duration.ofMinutes(1))).isInstanceOf(Reply.Answer.class);
+            await().untilAsserted(() -> assertThat(n1.log()).contains("Publish Violation"));
+        }
+    }
+
     /** The library closes a connection whose password is rejected twice, and cancels the requests that wait on it. */
     @Test
     void aRequestOnAConnectionThatIsTurnedAwayIsLostAndDoesNotLackResponders() throws Exception {

@@ -32,7 +32,7 @@ final class DifferentGapsIT {
 
     @Test
     void theSizeRevealsItAndTheRepairKeepsWhatClientsRead() throws Exception {
-        try (var cluster = new FaultyCluster(new Shape(System.getProperty("ev", "2.12.15"), 3, FIRST_PORT), home)) {
+        try (var cluster = new FaultyCluster(new Shape("2.12.15", 3, FIRST_PORT), home)) {
             cluster.createStream(STREAM, SETTINGS);
             for (int sequence = 1; sequence <= MESSAGES; sequence++) {
                 assertThat(cluster.publish("ledger", MESSAGE_BYTES + sequence)).isTrue();

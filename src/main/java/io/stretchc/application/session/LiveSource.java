@@ -84,13 +84,11 @@ public final class LiveSource implements AutoCloseable {
 
     /** Adds to the latest survey the defects that have a repair, and that last. An outage is not prolonged by that. */
     public Survey withDefects(Survey survey) throws QueryFault {
-        ClusterSnapshot snapshot = survey.snapshot();
-        if (snapshot.meta().live().leader() == null) {
+        if (survey.snapshot().meta().live().leader() == null) {
             return survey;
         }
         try {
-            return survey.withDefects(
-                    new DefectSearch(Objects.requireNonNull(session).cluster(), topology).find(snapshot));
+            return new DefectSearch(Objects.requireNonNull(session).cluster(), topology).addTo(survey);
         } catch (QueryFault e) {
             close();
             throw e;

@@ -181,10 +181,10 @@ public final class VerifyCommand extends AbstractCommand {
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 if (source.isLive()) {
-                    snapshot = scope.apply(
-                            live.withCertificates(live.withMessageFlow(survey).snapshot(), declared.hosts()));
+                    Survey examined = live.withDefects(live.withMessageFlow(survey));
+                    snapshot = scope.apply(live.withCertificates(examined.snapshot(), declared.hosts()));
                     context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations)
-                            .withDefects(live.withDefects(survey).defects());
+                            .withDefects(examined.defects());
                     findings = HealthChecks.evaluateInvariants(context);
                 }
                 var all = new ArrayList<>(findings);

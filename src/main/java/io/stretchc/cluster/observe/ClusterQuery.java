@@ -132,6 +132,9 @@ public interface ClusterQuery extends AutoCloseable {
         /** The request timed out. It may still have been executed. */
         record TimedOut() implements Reply {}
 
+        /** The credentials lack the permission for this request to a server. */
+        record Denied() implements Reply {}
+
         /** The connection broke while the response was awaited. */
         record Lost() implements Reply {}
     }

@@ -156,6 +156,12 @@ public record ClusterSnapshot(
                 cluster, domain, servers, meta, streams, newGaps, accounts, connectedStreams, memberClusters);
     }
 
+    /** Returns a copy that also has the given gaps. */
+    public ClusterSnapshot withFurtherGaps(List<Gap> further) {
+        return withGaps(
+                Stream.concat(gaps.stream(), further.stream()).distinct().toList());
+    }
+
     /** Returns a copy with the given streams of connected clusters. */
     public ClusterSnapshot withConnectedStreams(List<ConnectedStream> others) {
         return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts, others, memberClusters);

@@ -16,7 +16,9 @@ public record ConsumerDeletion(String account, String stream, String consumer, I
     public enum Outcome {
         NOT_SEEN_AGAIN,
         BACK_UNUSED,
-        BACK_IN_USE
+        BACK_IN_USE,
+        /** Its leader did not answer. */
+        UNKNOWN
     }
 
     /** Returns whether the snapshot has the consumer, with a leader. It may be older than the deletion. */
@@ -30,7 +32,11 @@ public record ConsumerDeletion(String account, String stream, String consumer, I
     /** Returns the outcome in a snapshot that is younger than the deletion. */
     public Outcome outcomeIn(ClusterSnapshot snapshot) {
         if (!isContradictedBy(snapshot)) {
-            return Outcome.NOT_SEEN_AGAIN;
+            boolean lacksLeader = snapshot.stream(account, stream)
+                    .flatMap(state -> state.consumer(consumer))
+                    .filter(state -> created.equals(state.created()))
+                    .isPresent();
+            return lacksLeader || !snapshot.hasAllStreamReports() ? Outcome.UNKNOWN : Outcome.NOT_SEEN_AGAIN;
         }
         return snapshot.stream(account, stream)
                 .flatMap(state -> state.consumer(consumer))

@@ -126,4 +126,13 @@ public record Evidence(ClusterSnapshot snapshot) {
                 ? CheckResult.YES
                 : CheckResult.unknown(Messages.format("%s [runs|run], but did not report on the meta group", servers));
     }
+
+    /** Returns whether every server that was asked about its Raft groups, and is able to answer, has done so. */
+    public static CheckResult ofRaftGroups(List<Gap> gaps) {
+        List<String> reasons = gaps.stream()
+                .filter(Gap::isUnreportedRaftGroups)
+                .map(gap -> Messages.sanitizeSentence(gap.reason()))
+                .toList();
+        return reasons.isEmpty() ? CheckResult.YES : CheckResult.unknown(String.join(", and ", reasons));
+    }
 }

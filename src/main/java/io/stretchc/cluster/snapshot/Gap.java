@@ -26,6 +26,10 @@ public record Gap(
 
     private static final String FAILED_LISTING = "cannot list ";
 
+    private static final String RAFT_GROUPS = "Raft groups";
+
+    private static final String MISSING_PERMISSION = "the system user may not publish to ";
+
     private static final String REDACTION =
             "a value in its configuration appears to be a secret, and is redacted in output";
 
@@ -85,6 +89,16 @@ public record Gap(
         return new Gap("discovery", reason);
     }
 
+    /** Creates the gap of a server that was asked about its Raft groups, and gave no answer. */
+    public static Gap ofUnreportedRaftGroups(ServerName server) {
+        return new Gap(RAFT_GROUPS, "`" + server.text() + "` did not report its Raft groups");
+    }
+
+    /** Creates the gap of credentials that cannot ask an endpoint about Raft groups. */
+    public static Gap ofDeniedRaftGroups(String endpoint) {
+        return new Gap(RAFT_GROUPS, MISSING_PERMISSION + "`$SYS.REQ.SERVER.*." + endpoint + "`");
+    }
+
     public Kind kind() {
         for (Kind kind : List.of(Kind.SERVER, Kind.ACCOUNT, Kind.STREAM)) {
             if (subject.startsWith(kind.prefix)) {
@@ -113,6 +127,14 @@ public record Gap(
     /** Returns whether this is a gap {@linkplain #ofAccounts in the state of accounts}. */
     public boolean isAboutAllAccounts() {
         return subject.equals(ALL_ACCOUNTS);
+    }
+
+    public boolean isUnreportedRaftGroups() {
+        return subject.equals(RAFT_GROUPS) && !isDeniedRaftGroups();
+    }
+
+    public boolean isDeniedRaftGroups() {
+        return subject.equals(RAFT_GROUPS) && reason.startsWith(MISSING_PERMISSION);
     }
 
     /** Returns whether only the output is incomplete. Updates and backups use the real configuration. */

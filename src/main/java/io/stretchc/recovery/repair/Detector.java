@@ -30,6 +30,14 @@ public interface Detector {
         return false;
     }
 
+    /**
+     * Returns a clause about the answer that {@link #detect} has asked for in vain. The step does not end without it, and
+     * fails at its timeout.
+     */
+    default Optional<String> describeUnknown() {
+        return Optional.empty();
+    }
+
     /** Returns whether the step must not make its call yet, by the snapshot that {@link #detect} has seen last. */
     default boolean delaysCall() {
         return false;

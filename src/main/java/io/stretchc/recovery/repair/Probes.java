@@ -1,5 +1,6 @@
 package io.stretchc.recovery.repair;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
@@ -15,14 +16,15 @@ import java.util.Set;
 
 /**
  * Evidence that polled snapshots lack: further queries, and what the run has learned from its own calls. No probe changes
- * the cluster. One whose query fails warns the operator, and finds nothing.
+ * the cluster. One whose empty result would let a step end throws if an answer is missing. The others then give the result
+ * that starts no repair, and the conditions of the step or the verification still fail.
  */
 public interface Probes {
     /** Returns the snapshot with its {@linkplain EnlargedGroup enlarged Raft groups}. */
-    ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot);
+    ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws QueryFault;
 
     /** Returns those of the groups that have a member which counts too few peers. */
-    List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot);
+    List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault;
 
     /** Returns whether the run can log in to the account of a stream, which the plan need not mention. */
     boolean hasCredentialsFor(StreamId stream);
@@ -39,7 +41,7 @@ public interface Probes {
     /** Returns whether no request can have gone unheard since the latest restart began. */
     boolean overhearsClients();
 
-    /** Returns whether the meta leader has so many changes to apply that a further one would be overtaken. */
+    /** Returns whether the meta leader has so many changes to apply that a further one would be overtaken, or does not say. */
     boolean hasMetaBacklog(ClusterSnapshot snapshot);
 
     /**

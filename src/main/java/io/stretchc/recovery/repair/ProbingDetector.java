@@ -1,6 +1,8 @@
 package io.stretchc.recovery.repair;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -12,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A detector for a defect that only {@link Probes} show. It looks once, and again after each repair. What is left after
+ * A detector for a defect that only {@link Probes} show. It looks until it has an answer, and again after each repair. What is left after
  * a few attempts becomes a warning, so that it cannot fail a plan that has reached its goal.
  */
 public abstract class ProbingDetector implements Detector {
@@ -26,6 +28,7 @@ public abstract class ProbingDetector implements Detector {
     private final Stopwatch sinceLook;
     private final Set<String> warnings = new HashSet<>();
     private Optional<Repair> found = Optional.empty();
+    private Optional<String> unknown = Optional.empty();
     private boolean isLookDue = true;
     private int attempts;
 
@@ -35,7 +38,10 @@ public abstract class ProbingDetector implements Detector {
     }
 
     /** Returns one remedy for all occurrences. */
-    protected abstract Optional<Repair> probe(ClusterSnapshot snapshot);
+    protected abstract Optional<Repair> probe(ClusterSnapshot snapshot) throws QueryFault;
+
+    /** Returns what the probe finds out, as a clause that can follow "whether". */
+    protected abstract String describeQuestion();
 
     /** Returns a sentence about what the operator does if the repair fails. */
     protected abstract String describeWayOut();
@@ -47,12 +53,29 @@ public abstract class ProbingDetector implements Detector {
 
     @Override
     public final List<Repair> detect(ClusterSnapshot snapshot) {
-        if (hasMoreToCheck(snapshot) || isLookDue || (found.isPresent() && sinceLook.exceeds(MAX_REMEDY_AGE))) {
+        boolean isOpen = found.isPresent() || unknown.isPresent();
+        if (hasMoreToCheck(snapshot) || isLookDue || (isOpen && sinceLook.exceeds(MAX_REMEDY_AGE))) {
             isLookDue = false;
-            found = probe(snapshot).flatMap(this::keepPossible);
+            look(snapshot);
             sinceLook.restart();
         }
         return found.stream().toList();
+    }
+
+    private void look(ClusterSnapshot snapshot) {
+        try {
+            found = probe(snapshot).flatMap(this::keepPossible);
+            unknown = Optional.empty();
+        } catch (QueryFault e) {
+            found = Optional.empty();
+            unknown = Optional.of("no answer shows whether " + describeQuestion() + ": "
+                    + Messages.toOneLine(e.getMessage()).replaceFirst("\\.$", ""));
+        }
+    }
+
+    @Override
+    public final Optional<String> describeUnknown() {
+        return unknown;
     }
 
     private Optional<Repair> keepPossible(Repair remedy) {

@@ -28,6 +28,8 @@ public final class ReturnedConsumerRun {
     public int deletionRequests;
     boolean isDeleted;
 
+    public boolean leaderAnswers = true;
+
     public ReturnedConsumerRun() throws Exception {
         run.runUntil("move-APP-foo");
         hearDeletion(/* isFollowed= */ true);
@@ -46,6 +48,9 @@ public final class ReturnedConsumerRun {
     }
 
     private String describe() {
+        if (!leaderAnswers) {
+            return "{\"error\":{\"code\":503,\"err_code\":10008}}";
+        }
         return isDeleted
                 ? "{\"error\":{\"code\":404,\"err_code\":10014}}"
                 : """

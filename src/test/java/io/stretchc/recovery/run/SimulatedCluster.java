@@ -97,6 +97,8 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     Function<ClusterSnapshot, List<ReplicaGroup>> undercountedGroups = snapshot -> List.of();
 
+    boolean reportsPeerCounts = true;
+
     /** The step before whose first call the process is suspended for a while. */
     String suspendedBefore = "";
 
@@ -545,7 +547,11 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     @Override
-    public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot) {
+    public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
+            throws QueryFault {
+        if (!reportsPeerCounts) {
+            throw QueryFault.lost("A server did not report its Raft groups.");
+        }
         return undercountedGroups.apply(snapshot);
     }
 }

@@ -2,6 +2,7 @@ package io.stretchc.cluster.observe.deletions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.monitoring.ConsumerActivity;
 import io.stretchc.cluster.observe.monitoring.StreamReading;
@@ -127,14 +128,16 @@ public final class ConsumerDeletions {
     /** Asks the leader of the deleted consumer, because another replica may have yet to apply the deletion. */
     public static Outcome readOutcome(ConsumerDeletion deletion, ClusterQuery connection, Duration timeout)
             throws QueryFault {
-        JsonNode info = connection
-                .ask("$JS.API.CONSUMER.INFO." + keyOf(deletion.stream(), deletion.consumer()), "", timeout)
-                .tree();
-        boolean isBack = info.path("cluster").hasNonNull("leader")
-                && StreamReading.parseTime(info.path("created"))
-                        .filter(deletion.created()::equals)
-                        .isPresent();
-        if (!isBack) {
+        ClusterQuery.Reply reply =
+                connection.ask("$JS.API.CONSUMER.INFO." + keyOf(deletion.stream(), deletion.consumer()), "", timeout);
+        if (reply.hasError(ErrorCode.CONSUMER_NOT_FOUND) || reply.hasError(ErrorCode.STREAM_NOT_FOUND)) {
+            return Outcome.NOT_SEEN_AGAIN;
+        }
+        JsonNode info = reply.tree();
+        if (!info.path("cluster").hasNonNull("leader")) {
+            return Outcome.UNKNOWN;
+        }
+        if (!StreamReading.parseTime(info.path("created")).equals(Optional.of(deletion.created()))) {
             return Outcome.NOT_SEEN_AGAIN;
         }
         return ConsumerActivity.findUnused(info).isPresent() ? Outcome.BACK_UNUSED : Outcome.BACK_IN_USE;

@@ -7,14 +7,13 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.monitoring.JetStreamReader;
-import io.stretchc.cluster.observe.monitoring.ServerReplyParser;
+import io.stretchc.cluster.observe.monitoring.RaftGroupReader;
 import io.stretchc.cluster.observe.monitoring.StreamReading;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ConsumerState.Unused;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.platform.json.JsonText;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,10 +46,15 @@ public record ConsumerReturnProbe(ClusterQuery system, Timeouts timeouts) {
 
     private record Suspect(ServerState leader, String account, String group, Instant elected) {}
 
-    /** Returns the snapshot with those consumers marked as {@linkplain Unused#returned returned}. */
+    /** Returns the snapshot with those consumers marked as {@linkplain Unused#returned returned}, and with its gaps. */
     public ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
+        var reader = new RaftGroupReader(system, timeouts.request());
+        return markAll(reader, snapshot).withFurtherGaps(reader.gaps());
+    }
+
+    private static ClusterSnapshot markAll(RaftGroupReader reader, ClusterSnapshot snapshot) throws QueryFault {
         List<Suspect> suspects = findSuspects(snapshot);
-        Optional<Instant> metaElection = suspects.isEmpty() ? Optional.empty() : readMetaElection(snapshot);
+        Optional<Instant> metaElection = suspects.isEmpty() ? Optional.empty() : readMetaElection(reader, snapshot);
         if (metaElection.isEmpty()) {
             return snapshot;
         }
@@ -60,7 +64,7 @@ public record ConsumerReturnProbe(ClusterQuery system, Timeouts timeouts) {
                 .collect(Collectors.groupingBy(
                         suspect -> List.of(suspect.leader().name(), suspect.account())))
                 .values()
-                .forEach(batch -> tasks.add(() -> findGroupsInFirstTerm(batch)));
+                .forEach(batch -> tasks.add(() -> findGroupsInFirstTerm(reader, batch)));
         if (tasks.isEmpty()) {
             return snapshot;
         }
@@ -109,7 +113,8 @@ public record ConsumerReturnProbe(ClusterQuery system, Timeouts timeouts) {
         return time.isAfter(earlier.plus(LONGEST_CREATION));
     }
 
-    private Optional<Instant> readMetaElection(ClusterSnapshot snapshot) throws QueryFault {
+    private static Optional<Instant> readMetaElection(RaftGroupReader reader, ClusterSnapshot snapshot)
+            throws QueryFault {
         Optional<ServerState> leader =
                 Optional.ofNullable(snapshot.meta().live().leader()).flatMap(snapshot::server);
         if (leader.isEmpty()) {
@@ -117,27 +122,21 @@ public record ConsumerReturnProbe(ClusterQuery system, Timeouts timeouts) {
         }
         ObjectNode options = JsonNodeFactory.instance.objectNode().put("group", "_meta_");
         return StreamReading.parseTime(
-                readGroups(leader.get(), options).findPath("_meta_").path("leader_since"));
+                reader.read(leader.get(), "RAFTZ", options).findPath("_meta_").path("leader_since"));
     }
 
     /** Makes one request for suspects with the same leader and account. */
-    private List<String> findGroupsInFirstTerm(List<Suspect> batch) throws QueryFault {
+    private static List<String> findGroupsInFirstTerm(RaftGroupReader reader, List<Suspect> batch) throws QueryFault {
         Suspect first = batch.get(0);
         ObjectNode options = JsonNodeFactory.instance.objectNode().put("account", first.account());
         if (batch.size() == 1) {
             options.put("group", first.group());
         }
-        JsonNode reported = readGroups(first.leader(), options).path(first.account());
+        JsonNode reported = reader.read(first.leader(), "RAFTZ", options).path(first.account());
         return batch.stream()
                 .map(Suspect::group)
                 .filter(group -> reported.path(group).path("term").asLong() == 1)
                 .toList();
-    }
-
-    private JsonNode readGroups(ServerState server, ObjectNode options) throws QueryFault {
-        return ServerReplyParser.request(system, server, "RAFTZ", JsonText.toLine(options), timeouts.request())
-                .tree()
-                .path("data");
     }
 
     private static StreamState mark(StreamState stream, Set<String> groups) {

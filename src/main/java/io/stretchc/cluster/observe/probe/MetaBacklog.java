@@ -1,9 +1,10 @@
 package io.stretchc.cluster.observe.probe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.monitoring.ServerReplyParser;
+import io.stretchc.cluster.observe.monitoring.RaftGroupReader;
 import io.stretchc.cluster.snapshot.ServerState;
 import java.time.Duration;
 
@@ -11,12 +12,16 @@ import java.time.Duration;
 public final class MetaBacklog {
     private MetaBacklog() {}
 
-    /** Returns the number of committed entries that are not applied yet; 0 before 2.10.18, which does not report it. */
+    /**
+     * Returns the number of committed entries that are not applied yet; 0 before 2.10.18, which does not report it, and
+     * without the permission to ask. Fails if the server does not answer.
+     */
     public static long read(ClusterQuery system, ServerState server, Duration timeout) throws QueryFault {
-        JsonNode group = ServerReplyParser.request(system, server, "RAFTZ", "{\"group\":\"_meta_\"}", timeout)
-                .tree()
-                .path("data")
+        var reader = new RaftGroupReader(system, timeout);
+        JsonNode group = reader.read(
+                        server, "RAFTZ", JsonNodeFactory.instance.objectNode().put("group", "_meta_"))
                 .findPath("_meta_");
+        RaftGroupReader.requireAnswers(reader.gaps());
         return Math.max(
                 0, group.path("committed").asLong() - group.path("applied").asLong());
     }

@@ -8,18 +8,18 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.monitoring.JetStreamReader;
-import io.stretchc.cluster.observe.monitoring.ServerReplyParser;
+import io.stretchc.cluster.observe.monitoring.RaftGroupReader;
 import io.stretchc.cluster.observe.monitoring.StreamDetailParser;
 import io.stretchc.cluster.observe.monitoring.StreamReading;
 import io.stretchc.cluster.observe.monitoring.StreamReport;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.json.JsonText;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,14 +46,22 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
     private record Found(ReplicaGroup group, int size) {}
 
     /**
+     * The groups that are known to have a member which counts too few peers.
+     *
+     * @param gaps the missing answers, which can hide further groups
+     */
+    public record Undercount(List<ReplicaGroup> groups, List<Gap> gaps) {}
+
+    /**
      * Returns the snapshot with the groups that are {@linkplain EnlargedGroup enlarged} now. All members of a group learn
-     * of a new peer, so one is asked. A server that does not answer adds none.
+     * of a new peer, so one is asked. A server that does not answer adds a gap.
      */
     public ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
+        var reader = new RaftGroupReader(system, timeouts.request());
         var tasks = new ArrayList<Callable<List<Found>>>();
         planRequests(snapshot)
-                .forEach((request, groups) -> tasks.add(
-                        () -> check(snapshot.server(request.server()).orElseThrow(), request.account(), groups)));
+                .forEach((request, groups) -> tasks.add(() ->
+                        check(reader, snapshot.server(request.server()).orElseThrow(), request.account(), groups)));
         if (tasks.isEmpty()) {
             return snapshot;
         }
@@ -69,29 +77,44 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
                         stream.consumers(),
                         stream.live().withEnlargedGroups(enlarged.getOrDefault(stream, List.of()))))
                 .toList();
-        return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
+        return snapshot.with(snapshot.servers(), snapshot.meta(), streams).withFurtherGaps(reader.gaps());
     }
 
-    /** Returns those of the groups that have a member which counts too few peers. Every running member is asked. */
+    /** Returns those of the groups that have a member which counts too few peers, and fails if that is unknown. */
     public List<ReplicaGroup> findUndercounted(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
+        Undercount undercount = countPeers(groups, snapshot);
+        RaftGroupReader.requireAnswers(undercount.gaps());
+        return undercount.groups();
+    }
+
+    /** Asks every running member of the groups. */
+    public Undercount countPeers(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
+        var reader = new RaftGroupReader(system, timeouts.request());
         var tasks = new ArrayList<Callable<List<Found>>>();
         for (ServerState server : findAffectedServers(snapshot)) {
             groups.stream()
-                    .filter(group -> group.includes(server))
+                    .filter(group -> runsOn(server, group))
                     .collect(Collectors.groupingBy(group -> group.stream().account()))
-                    .forEach((account, ofAccount) -> tasks.add(() -> readSizes(server, account, ofAccount)));
+                    .forEach((account, ofAccount) -> tasks.add(() -> readSizes(reader, server, account, ofAccount)));
         }
         if (tasks.isEmpty()) {
-            return List.of();
+            return new Undercount(List.of(), List.of());
         }
         Set<String> undercounted = JetStreamReader.runInParallel(tasks, MAX_CONCURRENT_REQUESTS).stream()
                 .flatMap(List::stream)
                 .filter(found -> found.size() < found.group().members().size())
                 .map(found -> found.group().name())
                 .collect(Collectors.toSet());
-        return groups.stream()
-                .filter(group -> undercounted.contains(group.name()))
-                .toList();
+        return new Undercount(
+                groups.stream()
+                        .filter(group -> undercounted.contains(group.name()))
+                        .toList(),
+                reader.gaps());
+    }
+
+    /** A server that was removed from the meta group can still run, but without JetStream. */
+    private static boolean runsOn(ServerState server, ReplicaGroup group) {
+        return server.jetstream() != ServerState.JetStream.DISABLED && group.includes(server);
     }
 
     private static List<ServerState> findAffectedServers(ClusterSnapshot snapshot) {
@@ -114,7 +137,7 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
                 .filter(stream -> mayBeEnlarged(stream, lastStart))
                 .flatMap(ReplicaGroup::allOf)
                 .forEach(group -> servers.stream()
-                        .filter(group::includes)
+                        .filter(server -> runsOn(server, group))
                         .findFirst()
                         .ifPresent(server -> requests.computeIfAbsent(
                                         new Request(
@@ -142,9 +165,11 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
     }
 
     /** A group that has begun to move since the snapshot is larger too, but its server then lists the new peers. */
-    private List<Found> check(ServerState server, String account, List<ReplicaGroup> groups) throws QueryFault {
-        List<ReplicaGroup> suspects =
-                findLarger(server, account, groups).stream().map(Found::group).toList();
+    private List<Found> check(RaftGroupReader reader, ServerState server, String account, List<ReplicaGroup> groups)
+            throws QueryFault {
+        List<ReplicaGroup> suspects = findLarger(reader, server, account, groups).stream()
+                .map(Found::group)
+                .toList();
         if (suspects.isEmpty()) {
             return List.of();
         }
@@ -157,11 +182,12 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
                 .put("consumer", true)
                 .put("config", true);
         Map<String, StreamReport> reports = new HashMap<>();
-        request(server, "JSZ", options)
+        reader.read(server, "JSZ", options)
                 .at("/account_details/0/stream_detail")
                 .forEach(detail -> reports.put(
                         detail.path("name").asText(), StreamDetailParser.parse(server.name(), account, detail)));
         return findLarger(
+                reader,
                 server,
                 account,
                 suspects.stream()
@@ -187,29 +213,25 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
         return members.stream().map(Member::peer).collect(Collectors.toSet());
     }
 
-    private List<Found> findLarger(ServerState server, String account, List<ReplicaGroup> groups) throws QueryFault {
-        return readSizes(server, account, groups).stream()
+    private static List<Found> findLarger(
+            RaftGroupReader reader, ServerState server, String account, List<ReplicaGroup> groups) throws QueryFault {
+        return readSizes(reader, server, account, groups).stream()
                 .filter(found -> found.size() > found.group().members().size())
                 .toList();
     }
 
     /** Makes one request for all the groups, and leaves out those that the server does not report. */
-    private List<Found> readSizes(ServerState server, String account, List<ReplicaGroup> groups) throws QueryFault {
+    private static List<Found> readSizes(
+            RaftGroupReader reader, ServerState server, String account, List<ReplicaGroup> groups) throws QueryFault {
         ObjectNode options = JsonNodeFactory.instance.objectNode().put("account", account);
         if (groups.size() == 1) {
             options.put("group", groups.get(0).name());
         }
-        JsonNode reported = request(server, "RAFTZ", options).path(account);
+        JsonNode reported = reader.read(server, "RAFTZ", options).path(account);
         return groups.stream()
                 .filter(group -> reported.has(group.name()))
                 .map(group -> new Found(
                         group, reported.path(group.name()).path("size").asInt()))
                 .toList();
-    }
-
-    private JsonNode request(ServerState server, String endpoint, ObjectNode options) throws QueryFault {
-        return ServerReplyParser.request(system, server, endpoint, JsonText.toLine(options), timeouts.request())
-                .tree()
-                .path("data");
     }
 }

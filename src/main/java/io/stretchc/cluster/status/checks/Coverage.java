@@ -34,6 +34,10 @@ public record Coverage(CheckContext context) {
         };
     }
 
+    private static boolean needsRaftGroups(Invariant invariant) {
+        return invariant == Invariant.IV105 || invariant == Invariant.IV411;
+    }
+
     /** Returns yes if the snapshot would show a violation of the invariant, and otherwise what it lacks. */
     CheckResult evidenceFor(Invariant invariant) {
         return evidenceFor(invariant, ofStreams(invariant));
@@ -46,7 +50,11 @@ public record Coverage(CheckContext context) {
         return switch (inputOf(invariant)) {
             case PINGS -> evidence.ofPings();
             case SERVER_REPORTS -> invariant == Invariant.IV409 ? serverReports.and(ofAccounts()) : serverReports;
-            case STREAMS -> serverReports.and(ofStreams).and(ofListings());
+            case STREAMS ->
+                serverReports
+                        .and(ofStreams)
+                        .and(ofListings())
+                        .and(needsRaftGroups(invariant) ? ofRaftGroups() : CheckResult.YES);
         };
     }
 
@@ -56,7 +64,7 @@ public record Coverage(CheckContext context) {
      */
     public CheckResult ofRepliesNeededForHealth() {
         boolean needsSettings = !context.declaredCluster().tls().blocks().isEmpty() || isInOperatorMode();
-        return ofListings().and(ofAccounts()).and(needsSettings ? ofSettings() : CheckResult.YES);
+        return ofListings().and(ofAccounts()).and(ofRaftGroups()).and(needsSettings ? ofSettings() : CheckResult.YES);
     }
 
     /** Returns whether the connected servers have reported their streams, settings and accounts. */
@@ -65,7 +73,8 @@ public record Coverage(CheckContext context) {
                 .ofConnectedServers()
                 .and(ofSettings())
                 .and(ofAccounts())
-                .and(ofListings());
+                .and(ofListings())
+                .and(ofRaftGroups());
     }
 
     /** Returns whether an invariant is unknown only for the state of some streams, which other checks report. */
@@ -87,7 +96,14 @@ public record Coverage(CheckContext context) {
             parts.add(Messages.format(
                     "streams and consumers without a reachable replica in %s, for lack of credentials", accounts));
         }
+        context.snapshot().gaps().stream()
+                .filter(gap -> gap.isDeniedRaftGroups() && needsRaftGroups(invariant))
+                .forEach(gap -> parts.add("Raft groups, because " + Messages.sanitizeSentence(gap.reason())));
         return parts;
+    }
+
+    private CheckResult ofRaftGroups() {
+        return Evidence.ofRaftGroups(context.snapshot().gaps());
     }
 
     /** Returns whether the meta leader has listed the accounts that can have streams. The others reject the request. */

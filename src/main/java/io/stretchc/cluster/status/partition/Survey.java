@@ -1,6 +1,7 @@
 package io.stretchc.cluster.status.partition;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.checks.KnownDefect;
 import io.stretchc.cluster.status.membership.StandbyClassifier;
@@ -45,6 +46,14 @@ public record Survey(
     public Survey withConnected(ClusterSnapshot connected) {
         var updated = new ArrayList<>(partitions);
         updated.set(0, new Partition(connected));
+        return new Survey(topology, updated, unqueried, previous, defects);
+    }
+
+    /** Returns this survey with gaps that concern all its partitions. */
+    public Survey withFurtherGaps(List<Gap> gaps) {
+        List<Partition> updated = partitions.stream()
+                .map(partition -> new Partition(partition.snapshot().withFurtherGaps(gaps)))
+                .toList();
         return new Survey(topology, updated, unqueried, previous, defects);
     }
 

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.repair.defects;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.platform.text.Messages;
@@ -42,13 +43,18 @@ final class CountedFormerPeer extends Defect {
     public Detector watch(RepairSite site) {
         return new ProbingDetector(site) {
             @Override
-            protected Optional<Repair> probe(ClusterSnapshot snapshot) {
+            protected Optional<Repair> probe(ClusterSnapshot snapshot) throws QueryFault {
                 return Repair.ofAny(
                         "a Raft group still counts a former peer, which reduces its fault tolerance",
                         site.probes().withEnlargedGroups(snapshot).streams().stream()
                                 .flatMap(stream -> stream.live().enlargedGroups().stream()
                                         .map(group -> new ResendConfig(StreamId.of(stream), group.consumer())))
                                 .toList());
+            }
+
+            @Override
+            protected String describeQuestion() {
+                return "a Raft group still counts a former peer";
             }
 
             @Override

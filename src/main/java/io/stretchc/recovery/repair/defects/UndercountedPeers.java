@@ -1,5 +1,6 @@
 package io.stretchc.recovery.repair.defects;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.status.Invariant;
@@ -126,7 +127,7 @@ final class UndercountedPeers extends Defect {
         }
 
         @Override
-        protected Optional<Repair> probe(ClusterSnapshot snapshot) {
+        protected Optional<Repair> probe(ClusterSnapshot snapshot) throws QueryFault {
             Stream<ReplicaGroup> scaled = replicated.stream()
                     .flatMap(stream -> stream.in(snapshot).stream())
                     .filter(stream -> stream.members().size() == stream.config().replicas())
@@ -141,6 +142,11 @@ final class UndercountedPeers extends Defect {
                     site.probes().findUndercountedGroups(groups, snapshot).stream()
                             .map(UndercountedPeers::remedyFor)
                             .toList());
+        }
+
+        @Override
+        protected String describeQuestion() {
+            return "all replicas count their peers";
         }
 
         @Override

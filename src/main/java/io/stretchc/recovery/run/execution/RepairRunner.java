@@ -134,6 +134,13 @@ final class RepairRunner {
                                 || watch.detector.findCompletion(snapshot).isPresent());
     }
 
+    /** Returns a clause about an answer that a detector lacked when it was last shown a snapshot. */
+    Optional<String> describeUnknown() {
+        return watches.stream()
+                .flatMap(watch -> watch.detector.describeUnknown().stream())
+                .findFirst();
+    }
+
     /** Returns whether a repair is in flight or awaited, even if the guard withholds it. */
     boolean isNeeded(ClusterSnapshot snapshot) {
         return status().isInFlight() || watches.stream().anyMatch(watch -> watch.detector.isSettling(snapshot));

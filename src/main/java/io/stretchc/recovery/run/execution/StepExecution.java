@@ -309,7 +309,8 @@ public final class StepExecution {
         return conditions.hasPostconditions()
                 && !reloadVerifier.runsOldConfiguration()
                 && conditions.postconditionsHold(snapshot)
-                && !repairs.hasUnfinishedRepair(snapshot);
+                && !repairs.hasUnfinishedRepair(snapshot)
+                && repairs.describeUnknown().isEmpty();
     }
 
     private void handleObservedResult(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
@@ -434,6 +435,10 @@ public final class StepExecution {
 
     /** Describes what holds up the step besides its conditions, as a clause. */
     private Optional<String> describeOtherObstacle(ClusterSnapshot snapshot) {
+        return repairs.describeUnknown().or(() -> describeObstacleOfCall(snapshot));
+    }
+
+    private Optional<String> describeObstacleOfCall(ClusterSnapshot snapshot) {
         if (calls.hasCalled() || conditions.wasCalledByEarlierRun()) {
             return restartCheck.describeFirstError(snapshot).or(outcomeCheck::describeShortfall);
         }
@@ -508,6 +513,10 @@ public final class StepExecution {
                 .forEach(condition -> current.add(Messages.format(
                         "Stream `%s` would be unavailable without the drained servers.",
                         String.valueOf(condition.stream()))));
+        boolean isRepairing = repairs.hasUnfinishedRepair(snapshot);
+        if (current.isEmpty()) {
+            repairs.describeUnknown().ifPresent(clause -> current.add("Unknown: " + clause + "."));
+        }
         if (!current.equals(violations)) {
             if (current.size() < fewestViolations) {
                 fewestViolations = current.size();
@@ -516,7 +525,7 @@ public final class StepExecution {
             violations = current;
             sinceViolationsChanged.restart();
         }
-        if (repairs.hasUnfinishedRepair(snapshot)) {
+        if (isRepairing) {
             repairs.startDueRepair(snapshot);
             watchdog.restartTimeout();
             watchdog.checkObstacles(snapshot, callStatus());

@@ -3,6 +3,7 @@ package io.stretchc.recovery.run.session;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamList;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.monitoring.RaftGroupReader;
 import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -57,30 +58,39 @@ final class ClusterProbes implements Probes {
     }
 
     /** Runs a query on the engine's thread. */
-    private <T> T ask(Query<T> query, T nothing) {
+    private <T> T ask(Query<T> query) throws QueryFault {
         try {
             return query.run();
-        } catch (QueryFault e) {
-            session.say("  Warning: a check could not run: " + Messages.toOneLine(e.getMessage()));
-            return nothing;
         } finally {
             session.poller.recordActivity();
         }
     }
 
-    @Override
-    public ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) {
-        return ask(() -> session.setup.cluster().withEnlargedGroups(snapshot), snapshot);
+    private <T> T askOrElse(Query<T> query, T nothing) {
+        try {
+            return ask(query);
+        } catch (QueryFault e) {
+            session.say("  Warning: a check could not run: " + Messages.toOneLine(e.getMessage()));
+            return nothing;
+        }
     }
 
     @Override
-    public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot) {
-        return ask(() -> session.setup.cluster().findUndercountedGroups(groups, snapshot), List.of());
+    public ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws QueryFault {
+        ClusterSnapshot probed = ask(() -> session.setup.cluster().withEnlargedGroups(snapshot));
+        RaftGroupReader.requireAnswers(probed.gaps());
+        return probed;
+    }
+
+    @Override
+    public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
+            throws QueryFault {
+        return ask(() -> session.setup.cluster().findUndercountedGroups(groups, snapshot));
     }
 
     @Override
     public boolean hasCredentialsFor(StreamId stream) {
-        return ask(() -> session.setup.cluster().account(stream.account()).isPresent(), false);
+        return askOrElse(() -> session.setup.cluster().account(stream.account()).isPresent(), false);
     }
 
     @Override
@@ -148,7 +158,7 @@ final class ClusterProbes implements Probes {
 
     @Override
     public List<RepeatConsumerDeletion> findUndoneDeletions(Set<StreamId> streams, ClusterSnapshot snapshot) {
-        return ask(() -> new ReturnedConsumers(session).findRepeatable(streams, snapshot), List.of());
+        return askOrElse(() -> new ReturnedConsumers(session).findRepeatable(streams, snapshot), List.of());
     }
 
     @Override

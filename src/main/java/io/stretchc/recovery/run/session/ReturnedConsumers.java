@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.deletions.ConsumerDeletions;
 import io.stretchc.cluster.observe.deletions.ConsumerReturnProbe;
+import io.stretchc.cluster.observe.monitoring.RaftGroupReader;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerDeletion;
 import io.stretchc.cluster.snapshot.ConsumerDeletion.Outcome;
@@ -79,7 +80,7 @@ public record ReturnedConsumers(ApplySession session) {
 
     /**
      * A consumer that is in use after an interruption counts as created again by its client. The snapshot can be older
-     * than a deletion, so the consumer's leader is asked, or without credentials a later snapshot.
+     * than a deletion, so the consumer's leader is asked, or without its answer a later snapshot.
      */
     private void addHeard(ClusterSnapshot snapshot, Map<String, String> violations) throws QueryFault {
         List<ConsumerDeletion> candidates = findCandidates(snapshot);
@@ -87,8 +88,13 @@ public record ReturnedConsumers(ApplySession session) {
                 candidates.isEmpty() ? snapshot : session.setup.cluster().look();
         for (ConsumerDeletion deletion : candidates) {
             boolean isConfirmed = isConfirmed(deletion);
-            Outcome outcome = isConfirmed ? readOutcome(deletion) : deletion.outcomeIn(later);
-            if (outcome == Outcome.BACK_UNUSED
+            Outcome answer = readOutcome(deletion);
+            Outcome outcome = answer == Outcome.UNKNOWN ? deletion.outcomeIn(later) : answer;
+            if (outcome == Outcome.UNKNOWN) {
+                violations.put(
+                        subjectOf(streamOf(deletion), deletion.consumer()),
+                        "Unknown: a client deleted it, and its leader has not reported whether it exists.");
+            } else if (outcome == Outcome.BACK_UNUSED
                     || (outcome == Outcome.BACK_IN_USE && isConfirmed && deletion.isFollowed())) {
                 violations.put(
                         subjectOf(streamOf(deletion), deletion.consumer()),
@@ -134,6 +140,7 @@ public record ReturnedConsumers(ApplySession session) {
                 .toList();
         ClusterSnapshot probed = new ConsumerReturnProbe(session.setup.cluster().system(), Timeouts.DEFAULT)
                 .probe(snapshot.with(snapshot.servers(), snapshot.meta(), streams));
+        RaftGroupReader.requireAnswers(probed.gaps());
         var declared = new DeclaredStreamIndex(session.setup.topology());
         for (StreamState stream : probed.streams()) {
             ConsumerReturnChecks.findReturned(stream, declared)
@@ -236,7 +243,7 @@ public record ReturnedConsumers(ApplySession session) {
         Optional<ClusterQuery> account = session.setup.cluster().account(deletion.account());
         return account.isPresent()
                 ? ConsumerDeletions.readOutcome(deletion, account.get(), INFO_TIMEOUT)
-                : Outcome.NOT_SEEN_AGAIN;
+                : Outcome.UNKNOWN;
     }
 
     private static RepeatConsumerDeletion toAction(ConsumerDeletion deletion) {

@@ -46,6 +46,7 @@ class ConsumerReturnProbeTest {
         int elected = 80;
         int term = 1;
         boolean isUsed;
+        boolean answers = true;
 
         ClusterSnapshot probe() throws QueryFault {
             ClusterSnapshot healthy = Tenants.healthy(version).snapshot();
@@ -83,6 +84,9 @@ class ConsumerReturnProbeTest {
 
         @Override
         public Reply ask(String subject, String payload, Duration deadline) {
+            if (!answers) {
+                return new Reply.TimedOut();
+            }
             return new Reply.Answer("""
                     {"data":{"SYS":{"_meta_":{"leader_since":"%s"}},"APP":{"%s":{"term":%s}}}}""".formatted(START.plusSeconds(metaElected), consumerGroup, term));
         }
@@ -107,6 +111,19 @@ class ConsumerReturnProbeTest {
                         .streamProblems())
                 .extracting(Problem::kind)
                 .contains(ProblemKind.CONSUMER_RETURNED);
+    }
+
+    @Test
+    void aSuspectIsUnknownWithoutAnAnswer() throws QueryFault {
+        var history = new History();
+        history.answers = false;
+        ClusterSnapshot snapshot = history.probe();
+        var context = new CheckContext(ClusterFixture.TOPOLOGY, snapshot, snapshot, null, ConfigComparison.UNKNOWN);
+
+        assertThat(HealthChecks.evaluateInvariants(context))
+                .filteredOn(finding -> finding.invariant() == Invariant.IV411)
+                .extracting(Finding::verdict)
+                .containsExactly(Verdict.UNKNOWN);
     }
 
     static Stream<Named<Consumer<History>>> otherCauses() {

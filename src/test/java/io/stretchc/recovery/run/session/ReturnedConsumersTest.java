@@ -54,6 +54,17 @@ class ReturnedConsumersTest {
     }
 
     @Test
+    void aConsumerWhoseLeaderDoesNotAnswerIsKeptAndFailsTheVerification() throws Exception {
+        var returned = new ReturnedConsumerRun();
+        returned.leaderAnswers = false;
+
+        returned.run.runToEnd();
+
+        assertThat(returned.deletionRequests).isZero();
+        assertThat(violationsOf(returned)).singleElement(STRING).contains(REMOVAL);
+    }
+
+    @Test
     void aConsumerInUseIsKeptAndFailsTheVerification() throws Exception {
         var returned = new ReturnedConsumerRun();
         returned.waitingPulls = 1;
