@@ -123,18 +123,6 @@ public record ConsumerState(
         return durable && live == null && !members.isEmpty() && !hasLostQuorum(isReachable);
     }
 
-    /** Returns whether a durable consumer has a peer that its stream has left. That replica can never start. */
-    public boolean hasStrayReplica(StreamState stream, Predicate<Member> isReachable) {
-        return durable
-                && live != null
-                && stream.hasMember(live.leader())
-                && members.stream()
-                        .anyMatch(peer -> isReachable.test(peer)
-                                && peer.name() != null
-                                && !stream.hasMember(peer.name())
-                                && stream.replicaOn(peer.name()).isEmpty());
-    }
-
     /** Returns whether a durable consumer with a leader has fewer members than it should have. */
     public boolean isUnderReplicated(int streamReplicas) {
         int wanted = replicas == 0 ? streamReplicas : Math.min(replicas, streamReplicas);

@@ -154,6 +154,32 @@ public record StreamState(
         return members.stream().anyMatch(m -> m.is(server));
     }
 
+    /**
+     * Returns the durable consumers with a peer on which their replica can never start, because the stream has left it. An
+     * unreachable peer counts only once it has left the meta group too: until then, the stream may still be assigned to it.
+     */
+    public List<ConsumerState> findConsumersWithStrayReplica(ClusterSnapshot snapshot) {
+        return consumers.stream()
+                .filter(consumer -> consumer.durable()
+                        && consumer.live() != null
+                        && hasMember(consumer.live().leader()))
+                .filter(consumer -> consumer.members().stream().anyMatch(peer -> hasLeft(peer, snapshot)))
+                .toList();
+    }
+
+    private boolean hasLeft(Member peer, ClusterSnapshot snapshot) {
+        if (members.stream().anyMatch(member -> member.peer().equals(peer.peer()))) {
+            return false;
+        }
+        MetaGroup meta = snapshot.meta();
+        return snapshot.ownClusterServers().stream()
+                .filter(server -> peer.is(server.name()))
+                .findFirst()
+                .map(server -> replicaOn(server.name()).isEmpty())
+                .orElseGet(() ->
+                        meta.live().leader() != null && !meta.members().isEmpty() && !meta.hasMember(peer.peer()));
+    }
+
     /** Returns whether a server that is not among the members has a replica. */
     public boolean hasReplicaOutsideGroup() {
         return live.replicas().stream().anyMatch(replica -> !hasMember(replica.server()));

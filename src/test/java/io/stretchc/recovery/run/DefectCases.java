@@ -7,7 +7,6 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.cluster.status.ClusterFixture;
@@ -155,31 +154,27 @@ final class DefectCases {
         return untilRepair(run, DefectCases::withStrayConsumer);
     }
 
+    /** The consumer gets a lost server again after the waits, so only the verification can see it. */
     private static StreamState withStrayConsumer(StreamState stream, ClusterSnapshot snapshot) {
         ServerName leader = stream.live().leader();
-        Optional<ServerName> outsider = findOutsider(stream, snapshot);
-        if (leader == null || outsider.isEmpty()) {
+        if (leader == null) {
             return stream;
         }
-        Member stray = StuckClusters.currentPeer(outsider.get().text()).withKeepsUp(false);
+        boolean isRemoved = !snapshot.meta().mayHaveMember(new ServerName("us_2"));
+        Member follower = isRemoved
+                ? StuckClusters.currentPeer("us_2").withKeepsUp(false)
+                : stream.members().stream()
+                        .filter(peer -> !peer.is(leader))
+                        .findFirst()
+                        .orElseThrow();
         var consumer = new ConsumerState(
                 "billing",
                 /* durable= */ true,
                 2,
                 "{\"durable_name\":\"billing\",\"num_replicas\":2}",
-                List.of(StuckClusters.currentPeer(leader.text()), stray),
+                List.of(StuckClusters.currentPeer(leader.text()), follower),
                 new ConsumerState.Live(leader, 0, 0, 0, 0, 0, 0));
-        List<Member> lagging = stream.members().stream()
-                .map(peer -> peer.withKeepsUp(peer.is(leader)))
-                .toList();
-        return stream.with(lagging, List.of(consumer), stream.live());
-    }
-
-    private static Optional<ServerName> findOutsider(StreamState stream, ClusterSnapshot snapshot) {
-        return snapshot.servers().stream()
-                .map(ServerState::name)
-                .filter(server -> !stream.hasMember(server))
-                .findFirst();
+        return stream.with(stream.members(), List.of(consumer), stream.live());
     }
 
     private static SimulatedRun undercountedPeers() throws Exception {

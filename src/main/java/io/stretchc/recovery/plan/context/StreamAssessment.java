@@ -251,10 +251,10 @@ public record StreamAssessment(
      */
     public boolean hasStuckConsumer(PlanningContext context) {
         Predicate<Member> isReachable = peer -> peer.name() != null && context.isReachable(peer.name());
-        return state.consumers().stream()
-                .anyMatch(consumer -> consumer.isLeaderless(isReachable)
-                        || consumer.isUnderReplicated(replicas)
-                        || consumer.hasStrayReplica(state, isReachable));
+        return !state.findConsumersWithStrayReplica(context.snapshot()).isEmpty()
+                || state.consumers().stream()
+                        .anyMatch(
+                                consumer -> consumer.isLeaderless(isReachable) || consumer.isUnderReplicated(replicas));
     }
 
     /**

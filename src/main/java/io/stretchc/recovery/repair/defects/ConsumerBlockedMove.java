@@ -142,7 +142,10 @@ final class ConsumerBlockedMove extends Defect {
 
         @Override
         public boolean isSettling(ClusterSnapshot snapshot) {
-            return removals.isSettling();
+            return removals.isSettling()
+                    || observe(snapshot)
+                            .filter(move -> removals.canEnd(move) && removals.needsScalingForConsumers(move))
+                            .isPresent();
         }
 
         private Optional<MovingStream> observe(ClusterSnapshot snapshot) {

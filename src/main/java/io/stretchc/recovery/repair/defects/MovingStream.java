@@ -110,7 +110,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
     }
 
     boolean hasStrayReplica(ConsumerState consumer) {
-        return consumer.hasStrayReplica(state, this::isReachable);
+        return state.findConsumersWithStrayReplica(snapshot).contains(consumer);
     }
 
     List<ServerName> stayingServers() {

@@ -16,20 +16,30 @@ import io.stretchc.recovery.steps.RepairAction.RescaleConsumers;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A consumer has a peer that its stream has left, so that replica can never start. A consumer that moves while peers are
- * removed from its stream can propose one of them again (2.12.15).
+ * removed from its stream can propose one of them again (2.10.27, 2.12.15). If that is a lost server, the defect shows only
+ * when it has left the meta group, which a failover does after its waits.
  */
 final class StrayConsumerReplica extends Defect {
+    /** The consumers of a stream that loses a peer follow it within this time. */
+    private static final Duration DELAY = Duration.ofSeconds(10);
+
+    private static final int MAX_ATTEMPTS = 3;
+
     StrayConsumerReplica() {
-        super("rescale_consumer", Treatments.RESCALE, Duration.ofSeconds(2));
+        super("rescale_consumer", Treatments.RESCALE, DELAY);
     }
 
     @Override
     public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isWait(plan, step);
+        return Scopes.isWaitOrItsVerification(plan, step);
     }
 
     /** The health checks report a consumer with a surplus peer, but not one whose stray peer has taken the place of another. */
@@ -38,11 +48,9 @@ final class StrayConsumerReplica extends Defect {
         ClusterSnapshot snapshot = examination.snapshot();
         return snapshot.streams().stream()
                 .filter(stream -> stream.members().size() == stream.config().replicas())
-                .flatMap(stream -> stream.consumers().stream()
+                .flatMap(stream -> stream.findConsumersWithStrayReplica(snapshot).stream()
                         .filter(consumer ->
                                 consumer.members().size() <= stream.members().size())
-                        .filter(consumer ->
-                                consumer.hasStrayReplica(stream, peer -> Groups.isReachable(peer, snapshot)))
                         .map(consumer -> describe(stream, consumer)))
                 .toList();
     }
@@ -56,17 +64,51 @@ final class StrayConsumerReplica extends Defect {
 
     @Override
     public Detector watch(RepairSite site) {
-        return snapshot -> site.stream().in(snapshot).stream()
-                .filter(state -> state.config().hasLimitsRetention())
-                .map(state -> MovingStream.of(state, site.step(), snapshot))
-                .filter(MovingStream::isSettled)
-                .map(move -> move.state().consumers().stream()
-                        .filter(move::hasStrayReplica)
-                        .toList())
-                .filter(affected -> !affected.isEmpty())
-                .map(affected -> Repair.of(
-                        "a consumer has a peer that the stream has left",
-                        new RescaleConsumers(site.stream(), Groups.names(affected))))
-                .toList();
+        return new Watch(site);
+    }
+
+    private static final class Watch implements Detector {
+        private final RepairSite site;
+        private final Map<StreamId, Integer> attempts = new HashMap<>();
+
+        Watch(RepairSite site) {
+            this.site = site;
+        }
+
+        @Override
+        public List<Repair> detect(ClusterSnapshot snapshot) {
+            Stream<StreamState> streams = Scopes.isVerification(site.step())
+                    ? snapshot.streams().stream()
+                    : site.stream().in(snapshot).stream();
+            return streams.flatMap(stream -> findRepair(stream, snapshot).stream())
+                    .toList();
+        }
+
+        private Optional<Repair> findRepair(StreamState stream, ClusterSnapshot snapshot) {
+            StreamId id = StreamId.of(stream);
+            List<ConsumerState> affected = stream.findConsumersWithStrayReplica(snapshot);
+            boolean isRepairable = !affected.isEmpty()
+                    && stream.config().hasLimitsRetention()
+                    && MovingStream.of(stream, site.step(), snapshot).isSettled()
+                    && attempts.getOrDefault(id, 0) < MAX_ATTEMPTS
+                    && site.probes().hasCredentialsFor(id);
+            return isRepairable
+                    ? Optional.of(Repair.of(
+                            "a consumer has a peer that the stream has left",
+                            new RescaleConsumers(id, Groups.names(affected))))
+                    : Optional.empty();
+        }
+
+        @Override
+        public boolean isSettling(ClusterSnapshot snapshot) {
+            return !detect(snapshot).isEmpty();
+        }
+
+        @Override
+        public void beforeRemedy(Repair remedy) {
+            remedy.actions().stream()
+                    .flatMap(action -> Stream.ofNullable(action.stream()))
+                    .forEach(stream -> attempts.merge(stream, 1, Integer::sum));
+        }
     }
 }
