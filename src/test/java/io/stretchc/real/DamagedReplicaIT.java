@@ -92,15 +92,19 @@ final class DamagedReplicaIT {
             assertThat(backup.code()).as("%s", backup).isEqualTo(3);
             assertThat(home.resolve("backup/APP/" + STREAM)).doesNotExist();
 
+            cluster.declare("{ name: NEW, account: APP, subjects: [new], replicas: 3 }");
             CommandRun planned = cluster.plan();
             assertSucceeds(planned);
-            assertThat(planned.err()).contains("It deploys no change of the topology");
+            assertThat(planned.err()).contains("This plan only repairs");
             assertThat(cluster.lastPlan().consumers()).isEmpty();
             assertThat(cluster.lastPlan().losses())
                     .allMatch(loss -> loss.impact().keepsAllMessages());
             CommandRun applied = cluster.applyLastPlan();
-            assertSucceeds(applied);
-            assertThat(applied.err()).contains("This plan only repaired");
+            assertThat(applied.code()).as("%s", applied).isEqualTo(3);
+            assertThat(applied.err()).contains("Apply complete", "the topology is not deployed", "APP/NEW");
+            assertThat(cluster.applyLastPlan().code()).as("a retried job").isEqualTo(3);
+            assertSucceeds(cluster.plan());
+            assertSucceeds(cluster.applyLastPlan());
 
             assertSucceeds(cluster.query("verify"));
             assertThat(cluster.findUnreadable(STREAM, OLD_MESSAGES)).isEmpty();
@@ -265,7 +269,8 @@ final class DamagedReplicaIT {
                     && plan.losses().stream().anyMatch(loss -> loss.impact() == LossEntry.Impact.REPLICA_DISCARDED);
             CommandRun applied = cluster.applyLastPlan(attestation(plan));
             if (isRepair) {
-                assertSucceeds(applied);
+                assertThat(applied.err()).as("%s", applied).contains("Apply complete");
+                assertThat(applied.code()).isEqualTo(applied.err().contains("the topology is not deployed") ? 3 : 0);
             } else if (applied.code() == 0) {
                 return isLossListed;
             } else {

@@ -119,8 +119,10 @@ final class RandomFlowChangesIT {
     private static Plan planAndApply(StreamCluster cluster, String topology) throws IOException {
         String file = cluster.newFile();
         assertSucceeds(cluster.stretchc("plan", topology, "-o", file));
-        assertSucceeds(cluster.apply(file));
-        return FlowClient.readPlan(file);
+        Plan plan = FlowClient.readPlan(file);
+        CommandRun applied = cluster.apply(file);
+        assertThat(applied.code()).as("%s", applied).isEqualTo(plan.scenario() instanceof Scenario.Refill ? 3 : 0);
+        return plan;
     }
 
     /**

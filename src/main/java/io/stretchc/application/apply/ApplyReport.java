@@ -168,9 +168,6 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
 
     /** Prints the command that follows a finished plan: {@code ok-to-stop} for drained servers, else {@code status}. */
     void printNextCommand(Path topologyFile) {
-        if (PlanGoal.of(plan).onlyRepairs()) {
-            console.say("This plan only repaired. Changes of the topology, if any, are not deployed yet.");
-        }
         List<ServerName> drained = PlanGoal.of(plan).drainedServers();
         String command = drained.isEmpty()
                 ? "status"

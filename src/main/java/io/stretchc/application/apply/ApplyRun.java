@@ -15,6 +15,7 @@ import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StepId;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -58,7 +59,15 @@ public final class ApplyRun {
         this.identity = RunIdentity.create(console);
     }
 
-    public ExitCode run() throws QueryFault, CredentialsException, RecorderFault {
+    /** Checks whether a plan that has succeeded was all that its topology needs. */
+    @FunctionalInterface
+    public interface FollowUp {
+        FollowUp NONE = topologyFile -> ExitCode.OK;
+
+        ExitCode check(Path topologyFile) throws QueryFault;
+    }
+
+    public ExitCode run(FollowUp followUp) throws QueryFault, CredentialsException, RecorderFault {
         try {
             if (plan.isEmpty()) {
                 approvalOf(plan.approvable(), new Progress()).checkId();
@@ -69,7 +78,10 @@ public final class ApplyRun {
                 ApplyTarget target =
                         plan.open(new Context(console, options, journal, identity.asLockHolder(console, plan.id())));
                 try (target) {
-                    return checkAndApply(target, journal);
+                    ExitCode code = checkAndApply(target, journal);
+                    return code == ExitCode.OK && !options.dryRun()
+                            ? followUp.check(target.topologySource().file())
+                            : code;
                 } catch (ApplyFailure e) {
                     return console.fail(ExitCode.of(e), target.explain(e));
                 }

@@ -75,7 +75,7 @@ final class SitePlanRuns {
         ExitCode code;
         try {
             var steps = new ApplicablePlan.OfCluster(plan, id, Comparisons.of(siteConsole), /* isStage= */ true);
-            code = new ApplyRun(siteConsole, siteOptions, steps).run();
+            code = new ApplyRun(siteConsole, siteOptions, steps).run(ApplyRun.FollowUp.NONE);
         } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         }

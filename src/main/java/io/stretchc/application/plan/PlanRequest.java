@@ -1,6 +1,7 @@
 package io.stretchc.application.plan;
 
 import io.stretchc.application.session.Connection;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,4 +21,16 @@ public record PlanRequest(
         @Nullable String output,
         boolean detailedExitCode,
         boolean isAppliedNext,
-        Connection connection) {}
+        Connection connection) {
+    /** Returns the request for a plan that only shows whether the live cluster needs one. */
+    public static PlanRequest forCheck(Path topologyFile, Connection connection) {
+        return new PlanRequest(
+                topologyFile.toString(),
+                /* snapshot= */ null,
+                /* since= */ null,
+                /* output= */ null,
+                /* detailedExitCode= */ true,
+                /* isAppliedNext= */ false,
+                connection);
+    }
+}

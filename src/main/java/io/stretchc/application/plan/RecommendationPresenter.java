@@ -87,7 +87,8 @@ public record RecommendationPresenter(
         PlanResult result = select(topology, input);
         if (result instanceof PlanResult.Planned planned
                 && PlanGoal.of(planned.plan()).onlyRepairs()) {
-            console.say("This plan only repairs. It deploys no change of the topology; plan again for those.");
+            console.say(
+                    "This plan only repairs. Changes of the topology need the next plan, and make `apply` exit with code 3.");
         }
         return result;
     }

@@ -6,11 +6,13 @@ import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.mirroring.ApplicableStages;
 import io.stretchc.application.mirroring.MirroredPlanCreator;
 import io.stretchc.application.mirroring.SiteGoal;
+import io.stretchc.application.mirroring.UndeployedSiteChanges;
 import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.plan.RecommendationPresenter;
+import io.stretchc.application.plan.UndeployedChanges;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.FileArgument;
@@ -31,6 +33,7 @@ import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
@@ -225,14 +228,20 @@ public final class ApplyCommand extends AbstractCommand {
             }
             var stages =
                     new ApplicableStages(mirrored.get().plan(), mirrored.get().id());
-            return new ApplyRun(console, toApplyOptions(file, topology), stages).run();
+            ApplyRun.FollowUp followUp = UndeployedSiteChanges.arePossibleAfter(stages.plan())
+                    ? new UndeployedSiteChanges(console, connectionOptions.connection())::check
+                    : ApplyRun.FollowUp.NONE;
+            return new ApplyRun(console, toApplyOptions(file, topology), stages).run(followUp);
         }
         PlanCodec.Reading.Good reading = PlanFile.read(file, console);
         Plan plan = reading.plan();
         checkPauseAfter(plan.steps().stream().map(Step::id), file);
         Console siteConsole = selectSiteOf(plan, console, file, topology);
         var steps = new ApplicablePlan.OfCluster(plan, reading.id(), Comparisons.of(siteConsole), /* isStage= */ false);
-        return new ApplyRun(siteConsole, toApplyOptions(file, topology), steps).run();
+        ApplyRun.FollowUp followUp = PlanGoal.of(plan).onlyRepairs() && siteConsole.siteView() == null
+                ? new UndeployedChanges(siteConsole, connectionOptions.connection())::check
+                : ApplyRun.FollowUp.NONE;
+        return new ApplyRun(siteConsole, toApplyOptions(file, topology), steps).run(followUp);
     }
 
     /** A plan that was created with {@code --in-site} is for that site, whether or not the option is repeated. */

@@ -180,6 +180,11 @@ public final class ClusterDiagnosis {
         return running.equals(List.of(target)) ? Optional.empty() : Optional.of(target);
     }
 
+    /** Returns the same for callers that need no other part of the diagnosis. */
+    public static Optional<ServerVersion> findPendingUpgrade(PlanInput input) {
+        return new ClusterDiagnosis(new PlanningContext(input, null)).pendingUpgrade();
+    }
+
     /** Returns the sites whose servers are all among the given ones. */
     List<SiteName> sitesCoveredBy(Collection<ServerName> servers) {
         return context.topology().sites().stream()

@@ -266,6 +266,14 @@ public final class ScenarioSelector {
                         || action.consumerAction().isPresent());
     }
 
+    /** Returns the titles of the steps that do more than check, wait or move a leader. */
+    public static List<String> listChanges(Plan plan) {
+        return changingActions(plan)
+                .map(Action::title)
+                .map(Messages::sanitizeSentence)
+                .toList();
+    }
+
     private static Stream<Action> changingActions(Plan plan) {
         return plan.steps().stream()
                 .map(Step::action)
@@ -302,10 +310,7 @@ public final class ScenarioSelector {
         if (!isFailback || !(planChangeOrUpgrade(lost) instanceof PlanResult.Planned change)) {
             return Optional.empty();
         }
-        List<String> titles = changingActions(change.plan())
-                .map(Action::title)
-                .map(Messages::sanitizeSentence)
-                .toList();
+        List<String> titles = listChanges(change.plan());
         if (titles.isEmpty()) {
             return Optional.empty();
         }
