@@ -7,15 +7,20 @@ import io.stretchc.cluster.served.Logins;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.system.Threads;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Connects to one particular server, where other connections take whichever answers. Thread-safe. */
 public final class DirectConnections {
     private static final int MAX_CONCURRENT_LOGINS = 16;
+
+    /** Behind a load balancer, each connection can lead to another server. */
+    private static final int MAX_SEARCHES = 10;
 
     /** The address at which each server has last greeted. */
     private final Map<ServerName, String> urls = new ConcurrentHashMap<>();
@@ -65,6 +70,33 @@ public final class DirectConnections {
             }
         }
         return connect(system, Greetings.collect(system));
+    }
+
+    /** Returns empty if no known address leads to one of these servers. */
+    public Optional<JnatsQuery> connectToOneOf(List<ServerName> servers, ConnectionSettings settings) {
+        var failedUrls = new HashSet<String>();
+        for (int search = 0; search < MAX_SEARCHES; search++) {
+            discover(settings);
+            Optional<String> url = servers.stream()
+                    .flatMap(server -> Stream.ofNullable(urls.get(server)))
+                    .filter(known -> !failedUrls.contains(known))
+                    .findFirst();
+            if (url.isEmpty()) {
+                continue;
+            }
+            try {
+                JnatsQuery query =
+                        JnatsQuery.connect(settings, Greetings.collect(List.of(url.get()), settings.tunnels()));
+                if (servers.stream()
+                        .anyMatch(server -> isFrom(server, query.connection().getServerInfo()))) {
+                    return Optional.of(query);
+                }
+                closeInBackground(query.connection());
+            } catch (QueryFault e) {
+                failedUrls.add(url.get());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns empty if no address of the server is known. */
@@ -122,7 +154,7 @@ public final class DirectConnections {
     }
 
     /** The library waits for its threads to end, which no step should. */
-    static void closeInBackground(Connection connection) {
+    public static void closeInBackground(Connection connection) {
         Threads.start("disconnect", () -> {
             try {
                 connection.close();

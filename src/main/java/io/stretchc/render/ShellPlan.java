@@ -12,7 +12,6 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UnsafeMove;
 import io.stretchc.render.plan.OwnerTasks;
@@ -26,7 +25,7 @@ import io.stretchc.render.shell.ShellText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Renders a plan as a runbook for a POSIX shell and the {@code nats} CLI. Each step runs as in {@code apply}: unless
@@ -38,14 +37,12 @@ public final class ShellPlan {
     private final ShellContexts contexts;
     private final ShellChecks checks;
     private final ShellReplicaGuard replicaGuard;
-    private final Set<StepId> unsafeMoves;
 
     private ShellPlan(Plan plan) {
         this.plan = plan;
         this.contexts = new ShellContexts(plan);
         this.checks = new ShellChecks(plan, contexts);
         this.replicaGuard = new ShellReplicaGuard(plan);
-        this.unsafeMoves = UnsafeMove.findIn(plan.steps(), plan.version());
     }
 
     /** Renders the script. It calls the shell functions of {@code plan.sh}, which it includes. */
@@ -80,12 +77,13 @@ public final class ShellPlan {
         if (plan.steps().stream().anyMatch(step -> step.action().backup() != null)) {
             text.append(": \"${BACKUPS:?set BACKUPS to the backup directory}\"\n");
         }
+        UnaryOperator<Step> withholding = UnsafeMove.withholdingCommands(plan.steps(), plan.version());
         for (Step step : plan.steps()) {
             String stepId = quoteMessage(step.id().text());
             text.append("\n# " + Messages.escapeControls(step.id().text()) + ": "
                     + Messages.escapeControls(step.reason()) + "\n");
             text.append("if begin " + stepId + " " + quoteMessage(step.action().title()) + "; then\n");
-            renderStep(step).forEach(line -> text.append("  " + line + "\n"));
+            renderStep(withholding.apply(step)).forEach(line -> text.append("  " + line + "\n"));
             text.append("  finish " + stepId + "\nfi\n");
         }
         return text.append("\nrm -f -- \"$PROGRESS\"\nsay 'Runbook complete.'\n")
@@ -100,11 +98,11 @@ public final class ShellPlan {
         var actionLines = new ArrayList<String>();
         step.before().forEach(condition -> actionLines.addAll(renderPrecondition(step, condition)));
         actionLines.addAll(replicaGuard.renderCheck(step));
-        if (unsafeMoves.contains(step.id())) {
-            actionLines.add("confirm 'you have a backup of this stream' "
-                    + quoteMessage(UnsafeMove.DANGER + " `stretchc apply` prevents that."));
+        if (UnsafeMove.isWithheld(step)) {
+            actionLines.add("fail " + quoteMessage(UnsafeMove.ONLY_BY_APPLY + " Create a new plan, and apply it."));
+        } else {
+            actionLines.addAll(step.action().accept(new ShellActions(step)));
         }
-        actionLines.addAll(step.action().accept(new ShellActions(step)));
 
         var lines = new ArrayList<String>();
         Optional<String> alreadyApplied = findAlreadyAppliedTest(step);

@@ -21,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Renders a plan as plain text: the summary, the changes, the data at risk, the warnings, the steps and the apply
@@ -164,14 +164,11 @@ public record TextPlan(Screen screen, TextLines text) {
         addParagraph(PlanDescriptions.CONTEXTS_NOTE);
         text.add("\n");
         var firstNumberByKey = new LinkedHashMap<Object, Integer>();
-        Set<StepId> unsafeMoves =
-                UnsafeMove.findIn(view.plan().steps(), view.plan().version());
+        UnaryOperator<Step> withholding = // A stored plan can have such commands.
+                UnsafeMove.withholdingCommands(view.plan().steps(), view.plan().version());
         for (StepGroup single : StepGroup.ofEachStep(view.plan())) {
-            Step step = single.steps().get(0);
+            Step step = withholding.apply(single.steps().get(0));
             addTitle(single, view);
-            if (unsafeMoves.contains(step.id())) {
-                addDetail("manually", UnsafeMove.PRECAUTION);
-            }
             Integer similarStep = firstNumberByKey.putIfAbsent(StepGroup.similarityKey(step), single.firstNumber());
             if (similarStep == null) {
                 addDetails(step);

@@ -389,6 +389,26 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                 .orElse("$SYS");
     }
 
+    /** The shared connection to the system account is the last choice: its timeouts stretch while snapshots arrive. */
+    @Override
+    public Optional<Lease> connectApartFrom(ServerState server, String account) throws QueryFault {
+        Optional<Lease> shared = Cluster.super.connectApartFrom(server, account);
+        ConnectionSettings settings = account.isEmpty()
+                ? credentials().system()
+                : credentials().accounts().get(account);
+        if (settings == null || (shared.isPresent() && !account.isEmpty())) {
+            return shared;
+        }
+        List<ServerName> others = lastMembers.stream()
+                .map(ServerState::name)
+                .filter(name -> !name.equals(server.name()))
+                .toList();
+        return new DirectConnections()
+                .connectToOneOf(others, settings)
+                .map(query -> new Lease(query, () -> DirectConnections.closeInBackground(query.connection())))
+                .or(() -> shared);
+    }
+
     @Override
     public void watchRemovals(ServerName changing) throws QueryFault {
         removalWatch.moveOff(changing, credentials().system());

@@ -32,6 +32,11 @@ record StageCluster(SiteName site, Cluster live, StreamChanges changes, Demotion
     }
 
     @Override
+    public Optional<Lease> connectApartFrom(ServerState server, String account) throws QueryFault {
+        return live.connectApartFrom(server, account);
+    }
+
+    @Override
     public long metaBacklog(ServerState server) throws QueryFault {
         return live.metaBacklog(server);
     }

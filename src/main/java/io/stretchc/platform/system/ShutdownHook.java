@@ -21,7 +21,7 @@ public final class ShutdownHook implements AutoCloseable {
     public ShutdownHook(Runnable cleanup, int exitCode) {
         this(() -> {
             cleanup.run();
-            Runtime.getRuntime().halt(exitCode);
+            UninterruptedWork.runAfterAll(() -> Runtime.getRuntime().halt(exitCode));
         });
     }
 

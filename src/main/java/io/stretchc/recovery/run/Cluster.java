@@ -140,6 +140,25 @@ public interface Cluster {
         return Optional.empty();
     }
 
+    /**
+     * Returns a connection that goes on working if this server stalls; empty if no other server can be reached.
+     *
+     * @param account its name; empty for the system account
+     */
+    default Optional<Lease> connectApartFrom(ServerState server, String account) throws QueryFault {
+        Optional<ClusterQuery> shared = account.isEmpty() ? Optional.of(system()) : account(account);
+        return shared.filter(query -> !query.serverId().equals(server.live().id()))
+                .map(query -> new Lease(query, () -> {}));
+    }
+
+    /** A connection that the caller may use until it closes this. */
+    record Lease(ClusterQuery query, Runnable release) implements AutoCloseable {
+        @Override
+        public void close() {
+            release.run();
+        }
+    }
+
     /** Returns the connection to an account; empty if there are no credentials for it. */
     Optional<ClusterQuery> account(String name) throws QueryFault;
 }

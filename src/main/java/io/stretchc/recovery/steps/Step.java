@@ -50,9 +50,10 @@ public record Step(
     public Step {
         // Which changes of a stream have a command depends on the version of stretchc that made the plan.
         int count = byHand.commands().size();
-        if (action instanceof StreamAction.EditStream
-                ? count > 1
-                : count != action.commands().size()) {
+        boolean isComplete = action instanceof StreamAction.EditStream
+                ? count <= 1
+                : count == action.commands().size();
+        if (!isComplete && !(count == 0 && UnsafeMove.isMove(action))) {
             throw new IllegalArgumentException("a step lacks the commands for doing it by hand");
         }
     }
@@ -98,6 +99,22 @@ public record Step(
                 null,
                 byHand,
                 reason + " " + why,
+                previousValue,
+                targetCreated,
+                targetGroup);
+    }
+
+    Step withByHand(ByHand other) {
+        return new Step(
+                id,
+                action,
+                before,
+                after,
+                within,
+                risk,
+                undo,
+                other,
+                reason,
                 previousValue,
                 targetCreated,
                 targetGroup);

@@ -7,28 +7,34 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Decides whether the move of a stream can elect an empty leader; see {@link ServerFact#GROUP_CHANGES_DESIRED}. Only {@code
- * apply} can cancel such a move in time, so whoever makes it by hand must save the messages first.
+ * apply} can cancel such a move in time, so stretchc prints no command for it. A backup would not do: it lacks what
+ * clients publish later.
  */
 public final class UnsafeMove {
-    public static final String DANGER =
-            "On this version, moving its only replica by hand deletes all messages if that server stalls just then.";
+    public static final String ONLY_BY_APPLY =
+            "On this version, only `stretchc apply` can move a stream with one replica:"
+                    + " a `nats` command deletes all messages if its server stalls just then.";
 
-    public static final String PRECAUTION = "Back up the stream before it moves. " + DANGER;
+    private static final ByHand WITHOUT_COMMANDS = new ByHand("not possible. " + ONLY_BY_APPLY);
 
     private UnsafeMove() {}
 
     /** Returns whether an action moves a stream in that way, if the stream has so many replicas. */
     public static boolean isMadeBy(Action action, int replicas, ServerVersion version) {
-        boolean isMove = action.destinationTags().isPresent()
+        return isMove(action) && isPossible(replicas, version);
+    }
+
+    static boolean isMove(Action action) {
+        return action.destinationTags().isPresent()
                 || (action.is(Trait.CHANGES_REPLICAS) && action.is(Trait.USES_SYSTEM_ACCOUNT));
-        return isMove && isPossible(replicas, version);
     }
 
     /** Returns the steps of a plan that make such a move. The wait that follows a move has the number of replicas. */
-    public static Set<StepId> findIn(List<Step> steps, ServerVersion version) {
+    private static Set<StepId> findIn(List<Step> steps, ServerVersion version) {
         var unawaitedMoves = new HashMap<StreamId, StepId>();
         var unsafe = new HashSet<StepId>();
         for (Step step : steps) {
@@ -44,12 +50,20 @@ public final class UnsafeMove {
         return unsafe;
     }
 
-    /** Returns the sentences that follow the instructions for a move by hand, after a space; nothing if it is safe. */
-    public static String describePrecaution(int replicas, ServerVersion version) {
-        return isPossible(replicas, version) ? " " + PRECAUTION : "";
+    /** Returns a function that takes the commands from those of these steps that make such a move. */
+    public static UnaryOperator<Step> withholdingCommands(List<Step> steps, ServerVersion version) {
+        Set<StepId> unsafe = findIn(steps, version);
+        return step -> unsafe.contains(step.id()) ? step.withByHand(WITHOUT_COMMANDS) : step;
     }
 
-    private static boolean isPossible(int replicas, ServerVersion version) {
+    /** Returns whether a step is a move whose commands are withheld. */
+    public static boolean isWithheld(Step step) {
+        return isMove(step.action())
+                && step.byHand().commands().size() < step.action().commands().size();
+    }
+
+    /** Returns whether every move of a stream with so many replicas is of that kind. */
+    public static boolean isPossible(int replicas, ServerVersion version) {
         return replicas == 1 && !ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(version);
     }
 }

@@ -10,13 +10,11 @@ import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.UnsafeMove;
 import io.stretchc.render.Markdown;
 import io.stretchc.render.PlanView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -171,8 +169,8 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
         String stateClass = state == null ? "none" : JsonResult.word(state).replace('_', '-');
         boolean isExpanded = state == StepState.RUNNING || state == StepState.STOPPED;
         List<Step> stepsWithCommands = group.stepsWithCommands();
-        Set<StepId> unsafeMoves =
-                UnsafeMove.findIn(view.plan().steps(), view.plan().version());
+        UnaryOperator<Step> withholding = // A stored plan can have such commands.
+                UnsafeMove.withholdingCommands(view.plan().steps(), view.plan().version());
         return new GroupVariables<>(
                 group.firstNumber(),
                 group.numberRange(),
@@ -185,7 +183,8 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
                 isExpanded,
                 group.firstRound().stream().map(this::buildStep).toList(),
                 stepsWithCommands.stream()
-                        .map(step -> buildManualStep(step, unsafeMoves))
+                        .map(withholding)
+                        .map(this::buildManualStep)
                         .toList(),
                 group.steps().size() - stepsWithCommands.size());
     }
@@ -199,13 +198,12 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
                 formatSentence.apply(PlanDescriptions.describeUndo(step)));
     }
 
-    private ManualStepVariables<S> buildManualStep(Step step, Set<StepId> unsafeMoves) {
+    private ManualStepVariables<S> buildManualStep(Step step) {
         List<String> commands = step.byHand().commands();
         return new ManualStepVariables<>(
                 Messages.escapeControls(step.id().text()),
                 PlanDescriptions.labelInstructions(step),
-                formatSentence.apply(step.byHand().instructions()
-                        + (unsafeMoves.contains(step.id()) ? ". " + UnsafeMove.PRECAUTION : "")),
+                formatSentence.apply(step.byHand().instructions()),
                 commands.stream().map(Messages::escapeControls).toList(),
                 Markdown.fenceFor(commands));
     }

@@ -118,25 +118,24 @@ class ShellPlanTest {
     }
 
     @Test
-    void theOnlyReplicaOfAStreamMovesOnlyAfterItsBackupIsConfirmed() throws Exception {
+    void theScriptStopsInsteadOfMovingTheOnlyReplicaOfAStream() throws Exception {
         Plan plan = PlannedScenario.of("converge", "2.12.15").plan();
 
-        assertThat(Files.readString(writeScript(plan)))
-                .containsSubsequence(
-                        "\n# move-APP-moves: ",
-                        "confirm 'you have a backup of this stream'",
-                        "nats stream edit",
-                        "\n# await-APP-moves: ");
+        String script = Files.readString(writeScript(plan));
+
+        assertThat(script.substring(script.indexOf("\n# move-APP-moves: "), script.indexOf("\n# await-APP-moves: ")))
+                .contains("fail 'On this version, only `stretchc apply` can move")
+                .doesNotContain("nats stream edit");
     }
 
     @ParameterizedTest
     @CsvSource({"converge, 2.15.3", "recover, 2.12.15"})
-    void otherMovesNeedNoBackup(String scenario, String version) throws Exception {
+    void theScriptMakesOtherMoves(String scenario, String version) throws Exception {
         Plan plan = PlannedScenario.of(scenario, version).plan();
 
         assertThat(plan.steps())
                 .anyMatch(step -> step.action().destinationTags().isPresent());
-        assertThat(Files.readString(writeScript(plan))).doesNotContain("you have a backup");
+        assertThat(Files.readString(writeScript(plan))).doesNotContain("only `stretchc apply` can move");
     }
 
     @Test

@@ -7,10 +7,13 @@ import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UnsafeMove;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Warnings about streams that no plan can move back, because their home is neither declared nor recorded. */
 public final class PlacementWarnings {
@@ -27,7 +30,8 @@ public final class PlacementWarnings {
             return Optional.empty();
         }
         List<StreamId> ids = affected.stream().map(StreamAssessment::id).toList();
-        return Optional.of(new PlacementWarning.HomeUnknown(ids, findSpreadingTags(context, affected)));
+        boolean isMoveUnsafe = !findUnsafeToMove(context, affected).isEmpty();
+        return Optional.of(new PlacementWarning.HomeUnknown(ids, findSpreadingTags(context, affected), isMoveUnsafe));
     }
 
     /**
@@ -47,7 +51,15 @@ public final class PlacementWarnings {
             tagsToRestore.put(
                     stream.id(), stream.tags().isEmpty() ? findSpreadingTags(context, List.of(stream)) : stream.tags());
         }
-        return Optional.of(new PlacementWarning.ManualFailbackNeeded(tagsToRestore));
+        return Optional.of(
+                new PlacementWarning.ManualFailbackNeeded(tagsToRestore, findUnsafeToMove(context, affected)));
+    }
+
+    private static Set<StreamId> findUnsafeToMove(PlanningContext context, List<StreamAssessment> streams) {
+        return streams.stream()
+                .filter(stream -> UnsafeMove.isPossible(stream.replicas(), context.version()))
+                .map(StreamAssessment::id)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the declared tags that spread these streams over the sites, or a placeholder if none do. */

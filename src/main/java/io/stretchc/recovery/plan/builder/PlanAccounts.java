@@ -40,10 +40,16 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
                         && context.runningStandIns().isEmpty())) {
             return; // Its servers come back with the failback.
         }
-        String precaution = "";
         if (!Tag.areEquivalent(tags, stream.tags())) {
+            if (UnsafeMove.isPossible(stream.replicas(), context.version())) {
+                findings.leaveToOwner(
+                        stream.id(),
+                        OwnerTask.State.MISPLACED,
+                        UnsafeMove.ONLY_BY_APPLY + " Create a new plan with the account's credentials.",
+                        List.of());
+                return;
+            }
             commands.add(owner.move(tags));
-            precaution = UnsafeMove.describePrecaution(stream.replicas(), context.version());
         }
         if (replicas != stream.replicas()) {
             commands.addAll(owner.scale(replicas));
@@ -53,7 +59,7 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
                     stream.id(),
                     OwnerTask.State.MISPLACED,
                     "Changing the placement or the number of replicas needs the account's credentials."
-                            + " Wait for each move to end." + precaution,
+                            + " Wait for each move to end.",
                     commands);
         }
     }

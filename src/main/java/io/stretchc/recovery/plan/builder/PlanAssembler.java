@@ -42,6 +42,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.recovery.steps.UnsafeMove;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -93,7 +94,7 @@ final class PlanAssembler {
         insertLeaderMovesForCopyingStreams();
         new OriginsFirst(context, builder).reorderLeaderMoves();
         Map<StepId, MemoryLosses> inMemory = MemoryLosses.ofSteps(sequence.steps(), context.snapshot());
-        List<Step> steps = completeIrreversibleSteps(inMemory.keySet());
+        List<Step> steps = withholdUnsafeCommands(completeIrreversibleSteps(inMemory.keySet()));
         var damagedStreams = new DamagedStreams(context, scenario, steps);
         var offlineStreams = new OfflineStreams(context, scenario, steps);
         var haltedStreams = new HaltedStreams(context, steps);
@@ -159,6 +160,12 @@ final class PlanAssembler {
             }
         }
         return List.copyOf(steps);
+    }
+
+    private List<Step> withholdUnsafeCommands(List<Step> steps) {
+        return steps.stream()
+                .map(UnsafeMove.withholdingCommands(steps, context.version()))
+                .toList();
     }
 
     /**

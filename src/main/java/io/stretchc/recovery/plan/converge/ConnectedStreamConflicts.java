@@ -10,6 +10,7 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UnsafeMove;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -47,13 +48,21 @@ final class ConnectedStreamConflicts {
 
                     To make other changes meanwhile, remove it from this topology. %s""", id, ConnectedClusterAdvice.describeUnreachablePeers(clusters)));
         }
-        return Optional.of(
-                Refusal.ofLiteral(Reason.UNSUPPORTED_CHANGE, """
+        return Optional.of(Refusal.ofLiteral(
+                Reason.UNSUPPORTED_CHANGE, """
                 Stream `%s` cannot be created: it already exists in cluster `%s`, and connected clusters share their
                 stream names.
 
-                Rename it in this topology, or move it here with its messages: remove it from the topology of that
-                cluster, and run `%s`. When the move has ended, run this command again.""", id, existing.cluster(), formatMove(declared)));
+                Rename it in this topology, or move it here with its messages: %s""", id, existing.cluster(), describeMove(declared, existing)));
+    }
+
+    private String describeMove(StreamSpec declared, ConnectedStream existing) {
+        if (UnsafeMove.isPossible(existing.peers().size(), context.version())) {
+            return "first give it more replicas with the topology of that cluster, and run this command again. "
+                    + UnsafeMove.ONLY_BY_APPLY;
+        }
+        return "remove it from the topology of that cluster, and run `" + formatMove(declared)
+                + "`. When the move has ended, run this command again.";
     }
 
     /** An empty tag removes those of the other cluster's placement. */

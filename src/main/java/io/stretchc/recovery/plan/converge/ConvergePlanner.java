@@ -43,6 +43,7 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.ServerCondition.Running;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UnsafeMove;
 import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -325,20 +326,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private void checkDisplacedReplicasHaveServers(StreamAssessment stream) {
         if (isRetired(stream.targetCluster()) && !peersToLeave(stream).isEmpty()) {
             findings.addRefusal(Refusal.ofLiteral(
-                    Reason.TOO_FEW_SERVERS,
-                    """
+                    Reason.TOO_FEW_SERVERS, """
                     Cluster `%s` cannot be retired: it has stream `%s`, and this plan does not move it.
-                    Declare the stream with a placement in another cluster, and pass the credentials of its account. Or
-                    let its owner move it: `%s`.""",
-                    stream.targetCluster(),
-                    stream.id(),
-                    CliCommands.forOwner(
-                            "edit -f",
-                            Lists.concat(
-                                    CliCommands.clusterOptions(
-                                            context.cluster().clusterNames().get(0)),
-                                    List.of("--tag=")),
-                            stream.name())));
+                    Declare the stream with a placement in another cluster, and pass the credentials of its account. %s""", stream.targetCluster(), stream.id(), describeMoveByOwner(stream)));
             return;
         }
         int candidates = placements.forStream(stream).candidates(stream.tags()).size();
@@ -351,6 +341,15 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
                 In the topology, give another server these tags, or change the stream's placement.""", stream.id(), peersToLeave(stream), others, stream.tags());
         }
+    }
+
+    private String describeMoveByOwner(StreamAssessment stream) {
+        if (UnsafeMove.isPossible(stream.replicas(), context.version())) {
+            return UnsafeMove.ONLY_BY_APPLY;
+        }
+        List<String> options = Lists.concat(
+                CliCommands.clusterOptions(context.cluster().clusterNames().get(0)), List.of("--tag="));
+        return "Or let its owner move it: `" + CliCommands.forOwner("edit -f", options, stream.name()) + "`.";
     }
 
     private void checkPartialChangeHasEnoughServers(StreamAssessment stream) {

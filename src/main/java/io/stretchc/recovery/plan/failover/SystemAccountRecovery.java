@@ -211,19 +211,19 @@ final class SystemAccountRecovery {
         String advice = acceptsWrites(stream)
                 ? " The commands are optional: they restore fault tolerance before the failback."
                 : describeRestartAfterScaling(stream);
-        String precaution = placements.findFallbackTags(stream).isPresent()
-                ? UnsafeMove.describePrecaution(finalReplicas(stream), context.version())
+        String withheldMove = placements.findFallbackTags(stream).isPresent() && wouldMoveUnsafely(stream)
+                ? " It keeps one replica until the failback. " + UnsafeMove.ONLY_BY_APPLY
                 : "";
         findings.leaveToOwner(
                 stream.id(),
                 stateOf(stream),
-                "Too few surviving servers match the placement. " + obstacle + advice + precaution,
+                "Too few surviving servers match the placement. " + obstacle + advice + withheldMove,
                 findCommands(stream));
     }
 
     private String describeRestartAfterScaling(StreamAssessment stream) {
         boolean needsRestart = finalReplicas(stream) == 1
-                && placements.findFallbackTags(stream).isEmpty()
+                && findTagsForOwner(stream).isEmpty()
                 && !ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(context.version());
         return needsRestart
                 ? " On this version, the stream accepts writes only after a restart of its server: after the command, run "
@@ -236,14 +236,28 @@ final class SystemAccountRecovery {
     }
 
     /** Up to 2.14, a stream with fewer peers than replicas refuses to move (400/10124) until it is scaled to them. */
+    private boolean scalesDownToMove(StreamAssessment stream) {
+        return !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version()) && mayDropLostPeers(stream);
+    }
+
+    private boolean wouldMoveUnsafely(StreamAssessment stream) {
+        int replicas = scalesDownToMove(stream) ? finalReplicas(stream) : stream.replicas();
+        return UnsafeMove.isPossible(replicas, context.version());
+    }
+
+    /** Returns the placement to which the owner can move the stream. */
+    private Optional<List<String>> findTagsForOwner(StreamAssessment stream) {
+        return wouldMoveUnsafely(stream) ? Optional.empty() : placements.findFallbackTags(stream);
+    }
+
     private List<String> findCommands(StreamAssessment stream) {
         var owner = new OwnerEdits(context, stream);
-        Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
+        Optional<List<String>> fallbackTags = findTagsForOwner(stream);
         if (fallbackTags.isEmpty()) {
             return acceptsWrites(stream) ? List.of() : owner.scale(finalReplicas(stream));
         }
         String move = owner.move(fallbackTags.get());
-        return !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version()) && mayDropLostPeers(stream)
+        return scalesDownToMove(stream)
                 ? Lists.concat(
                         List.of(owner.scaleDown(finalReplicas(stream)), move),
                         owner.scale(finalReplicas(stream), stream.replicas()))

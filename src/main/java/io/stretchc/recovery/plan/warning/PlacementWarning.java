@@ -6,29 +6,42 @@ import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.UnsafeMove;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Where replicas are when a plan is done, and what moving them takes. */
 public sealed interface PlacementWarning extends PlanWarning {
-    record HomeUnknown(List<StreamId> streams, List<String> spreadingTags) implements PlacementWarning {
+    /** Has no command if the move of one of the streams would be an {@link UnsafeMove}. */
+    record HomeUnknown(List<StreamId> streams, List<String> spreadingTags, boolean isMoveUnsafe)
+            implements PlacementWarning {
         @Override
         public String text() {
+            String alternative = isMoveUnsafe ? "" : ", or run " + editCommand(streams, spreadingTags);
             return Messages.format("""
                 %s may have been moved by an earlier failover or drain. [It is|They are] not in the topology and the
                 original placement is unknown, so this plan does not move [it|them] back. Declare [it|them] in the
-                topology, or run %s.""", streams, editCommand(streams, spreadingTags));
+                topology%s.""", streams, alternative);
         }
     }
 
-    /** The streams are listed in the order of the map. */
-    record ManualFailbackNeeded(Map<StreamId, List<String>> tagsToRestore) implements PlacementWarning {
+    /**
+     * The streams are listed in the order of the map.
+     *
+     * @param unsafeToMove those that must get no command, as {@link UnsafeMove} decides
+     */
+    record ManualFailbackNeeded(Map<StreamId, List<String>> tagsToRestore, Set<StreamId> unsafeToMove)
+            implements PlacementWarning {
         @Override
         public String text() {
             String commands = tagsToRestore.entrySet().stream()
-                    .map(entry -> editCommand(List.of(entry.getKey()), entry.getValue()))
+                    .map(entry -> unsafeToMove.contains(entry.getKey())
+                            ? Messages.format(
+                                    "declare `%s` with the tags %s and apply that", entry.getKey(), entry.getValue())
+                            : editCommand(List.of(entry.getKey()), entry.getValue()))
                     .collect(Collectors.joining(", "));
             return Messages.format("""
                 A failback will not move %s back, because [it is|they are] not in the topology. After the failback,

@@ -69,7 +69,12 @@ public record JetStreamApi(Cluster cluster) {
     }
 
     public Response request(String account, String subject, String payload, Duration timeout) throws QueryFault {
-        var response = new Response(connectionTo(account).ask(subject, payload, timeout), timeout);
+        return request(connectionTo(account), subject, payload, timeout);
+    }
+
+    static Response request(ClusterQuery connection, String subject, String payload, Duration timeout)
+            throws QueryFault {
+        var response = new Response(connection.ask(subject, payload, timeout), timeout);
         LOG.debug(
                 "{}: {}",
                 subject,

@@ -14,8 +14,11 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.system.UninterruptedWork;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
+import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.run.calls.JetStreamApi.Response;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RepairAction.CancelMove;
@@ -38,6 +41,7 @@ import java.util.function.Predicate;
  * <p>Before 2.15, both peers of such a move begin with an empty Raft log. The old one wins only because it campaigns at
  * once. If it is later than the election timeout of the new one, it votes for that, and the move then deletes the only
  * copy. The new peer cannot win without that vote, so a cancellation within its timeout of at least four seconds is in time.
+ * No request goes through the old peer's server, which would hold it back just when it is needed.
  *
  * @param holder the server that has the replica
  * @param placementTags those that the stream has before the move
@@ -66,38 +70,80 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
      * cancellation. The preconditions of a step do not expect that, so the request is repeated here.
      */
     Reply update(String subject, String config) throws QueryFault {
+        return apartFromHolder(
+                SYSTEM_ACCOUNT,
+                system -> apartFromHolder(stream.account(), owner -> update(system, owner, subject, config)));
+    }
+
+    private Reply update(ClusterQuery system, ClusterQuery owner, String subject, String config) throws QueryFault {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            Optional<Response> response = send(stream.account(), subject, config);
-            if (response.isPresent()) {
-                return response.get().toReply();
+            Response response = sendUpdate(owner, subject, config);
+            if (!cancelIfLate(system, response)) {
+                return response.toReply();
             }
-            var unused = api.request(stream.account(), subject, StreamRequest.withoutPlacement(config), CATCH_UP_TIME);
+            var unused = JetStreamApi.request(owner, subject, StreamRequest.withoutPlacement(config), CATCH_UP_TIME);
         }
         return giveUp();
     }
 
+    /** The move may have begun although the connection has ended. */
+    private static Response sendUpdate(ClusterQuery owner, String subject, String config) {
+        try {
+            return JetStreamApi.request(owner, subject, config, ELECTION_TIME);
+        } catch (QueryFault e) {
+            return new Response(new ClusterQuery.Reply.Lost(), ELECTION_TIME);
+        }
+    }
+
     /** Sends a request of the system account. A cancellation removes a placement that the holder does not match. */
     Reply moveReplica(String subject, String payload, Function<Response, Reply> toReply) throws QueryFault {
-        Optional<Response> response = send(SYSTEM_ACCOUNT, subject, payload);
-        if (response.isPresent()) {
-            return toReply.apply(response.get());
+        return apartFromHolder(SYSTEM_ACCOUNT, system -> {
+            Response response = JetStreamApi.request(system, subject, payload, ELECTION_TIME);
+            if (!cancelIfLate(system, response)) {
+                return toReply.apply(response);
+            }
+            return hasKeptPlacement(system)
+                    ? Reply.transientFailure(
+                            Messages.format("cancelled, because `%s` was slow to take the lead", holder.name()))
+                    : giveUp();
+        });
+    }
+
+    private interface Requests {
+        Reply sendOn(ClusterQuery connection) throws QueryFault;
+    }
+
+    private Reply apartFromHolder(String account, Requests requests) throws QueryFault {
+        Optional<Cluster.Lease> lease = api.cluster().connectApartFrom(holder, account);
+        if (lease.isEmpty()) {
+            return Reply.refused(Messages.format("""
+                    stream `%s` was not moved: no other server than `%s`, which has its only replica, accepts a connection
+
+                    If that server stalled, the move could not be cancelled, and would delete all messages.
+
+                    Pass the address of another server with `--server`, and run this command again.""", stream, holder.name()));
         }
-        return hasKeptPlacement()
-                ? Reply.transientFailure(
-                        Messages.format("cancelled, because `%s` was slow to take the lead", holder.name()))
-                : giveUp();
+        try (Cluster.Lease open = lease.get()) {
+            Runnable end = UninterruptedWork.begin();
+            try {
+                return requests.sendOn(open.query());
+            } finally {
+                end.run();
+            }
+        } catch (InterruptedException e) {
+            throw Threads.restoreInterrupt(QueryFault.lost("Interrupted before the move."));
+        }
     }
 
-    private boolean hasKeptPlacement() throws QueryFault {
+    private boolean hasKeptPlacement(ClusterQuery system) throws QueryFault {
         return Tag.matches(holder.tags(), placementTags)
-                || holderConfirms(report -> report.config().placementTags().equals(placementTags));
+                || holderConfirms(
+                        system, report -> report.config().placementTags().equals(placementTags));
     }
 
-    /** Returns an empty result if the move was cancelled. */
-    private Optional<Response> send(String account, String subject, String payload) throws QueryFault {
-        Response response = api.request(account, subject, payload, ELECTION_TIME);
-        boolean isCancelled = response.isUnanswered() && !hasHolderTakenLead() && cancel();
-        return isCancelled ? Optional.empty() : Optional.of(response);
+    /** Returns whether the move was cancelled. */
+    private boolean cancelIfLate(ClusterQuery system, Response response) throws QueryFault {
+        return response.isUnanswered() && !hasHolderTakenLead(system) && cancel(system);
     }
 
     private Reply giveUp() {
@@ -113,15 +159,16 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
     }
 
     /** A holder without the stream has led it too: the move has ended. */
-    private boolean hasHolderTakenLead() throws QueryFault {
-        return holderConfirms(report -> report.isLeader() && report.members().size() > 1);
+    private boolean hasHolderTakenLead(ClusterQuery system) throws QueryFault {
+        return holderConfirms(
+                system, report -> report.isLeader() && report.members().size() > 1);
     }
 
     /** Returns whether the holder responds, and reports nothing about the stream that fails a test. */
-    private boolean holderConfirms(Predicate<StreamReport> test) throws QueryFault {
+    private boolean holderConfirms(ClusterQuery system, Predicate<StreamReport> test) throws QueryFault {
         String request =
                 JszPager.streamsOf(new TreeSet<>(Set.of(stream.account()))).toString();
-        if (!(ServerReplyParser.request(api.cluster().system(), holder, "JSZ", request, REPORT_TIMEOUT)
+        if (!(ServerReplyParser.request(system, holder, "JSZ", request, REPORT_TIMEOUT)
                 instanceof ClusterQuery.Reply.Answer answer)) {
             return false;
         }
@@ -140,8 +187,8 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
     }
 
     /** Returns false if there is no move to cancel: it has ended, or never began. */
-    private boolean cancel() throws QueryFault {
-        return !api.request(SYSTEM_ACCOUNT, new CancelMove(stream).subject(), "", CATCH_UP_TIME)
+    private boolean cancel(ClusterQuery system) throws QueryFault {
+        return !JetStreamApi.request(system, new CancelMove(stream).subject(), "", CATCH_UP_TIME)
                 .hasError(ErrorCode.STREAM_MOVE_NOT_IN_PROGRESS);
     }
 }

@@ -129,7 +129,9 @@ class SystemAccountRecoveryTest {
                         Map.entry(Tenants.id("pair"), OwnerTask.State.UNAVAILABLE),
                         Map.entry(Tenants.id("other_pair"), OwnerTask.State.UNAVAILABLE),
                         Map.entry(Tenants.id("tagged"), OwnerTask.State.UNAVAILABLE));
-        assertThat(commands(plan, "pair")).hasSize(3).first().asString().contains("--replicas=1");
+        assertThat(commands(plan, "pair"))
+                .as("a single replica is not moved by hand")
+                .containsExactly("nats stream edit -f --replicas=1 pair");
         assertThat(commands(plan, "tagged")).singleElement().asString().contains("--tag=dc:2");
     }
 

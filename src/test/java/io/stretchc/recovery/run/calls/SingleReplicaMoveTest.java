@@ -59,6 +59,20 @@ final class SingleReplicaMoveTest {
         assertThat(reply.mayHaveSucceeded()).isTrue();
     }
 
+    @Test
+    void noMoveBeginsIfOnlyTheHolderCanBeReached() throws QueryFault {
+        var servers = new StalledHolder(CANCELLED);
+        SingleReplicaMove move = moveOn(servers, "ha:1");
+        servers.connectedId = move.holder().live().id();
+
+        assertThat(List.of(move.update("update", "{}"), move.moveReplica("move", "{}", Response::toReply)))
+                .allSatisfy(reply -> {
+                    assertThat(reply.isRefusal()).isTrue();
+                    assertThat(reply.text()).contains("`emea_1`", "`--server`");
+                });
+        assertThat(servers.requests).isEmpty();
+    }
+
     private static SingleReplicaMove moveOn(StalledHolder servers, String placementTag) {
         return new SingleReplicaMove(
                 new JetStreamApi(servers),
@@ -69,6 +83,7 @@ final class SingleReplicaMoveTest {
 
     private static final class StalledHolder implements Cluster, ClusterQuery {
         final List<String> requests = new ArrayList<>();
+        String connectedId = "other";
         private final String cancellationReply;
 
         StalledHolder(String cancellationReply) {
@@ -95,6 +110,11 @@ final class SingleReplicaMoveTest {
         @Override
         public Optional<ClusterQuery> account(String name) {
             return Optional.of(this);
+        }
+
+        @Override
+        public String serverId() {
+            return connectedId;
         }
 
         @Override
