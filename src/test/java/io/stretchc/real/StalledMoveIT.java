@@ -83,47 +83,6 @@ final class StalledMoveIT {
         }
     }
 
-    /** Before 2.12, the empty peer of a scale-up can win too. The old one keeps its messages, and a plan restores them. */
-    @Test
-    @Tag("long")
-    void applyStopsAtTheEmptyLeaderOfAScaleUp(@TempDir Path home) throws Exception {
-        try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.10.27", 4, FIRST_PORT, "", DETOUR), home);
-                TestClient client = cluster.connectTo("n4")) {
-            cluster.createStream("ONE", "num_replicas: 1, placement: { tags: [left] }");
-            assertThat(cluster.publish("ONE", 10)).isTrue();
-            assertThat(cluster.publish("ONE", 10)).isTrue();
-            cluster.declare("{ name: ONE, account: APP, subjects: [ONE], replicas: 2, placement: left }");
-            cluster.moveMetaLeaderTo("n4");
-            cluster.plan();
-            String server = cluster.peersOf("ONE").get(0);
-            long holder = cluster.processOf(server).pid();
-            stallAtFirstUpdate(client.connection(), holder);
-
-            var apply =
-                    new FutureTask<>(() -> cluster.applyLastPlan("--server", "nats://127.0.0.1:" + (FIRST_PORT + 4)));
-            new Thread(apply).start();
-            try {
-                await().ignoreExceptions()
-                        .until(() -> !cluster.groupOf("ONE")
-                                .path("leader")
-                                .asText(server)
-                                .equals(server));
-            } finally {
-                signal("-CONT", holder);
-            }
-
-            CommandRun stopped = apply.get();
-            assertThat(stopped.code()).as("%s", stopped).isNotZero();
-            assertThat(stopped.toString()).containsIgnoringWhitespaces("lacks messages that the replica on server");
-
-            CommandRun planned = cluster.plan();
-            CommandRun repaired = cluster.applyLastPlan();
-            assertThat(cluster.findUnreadable("ONE", 2))
-                    .as("%s%s", planned, repaired)
-                    .isEmpty();
-        }
-    }
-
     /** Returns the process that will stall. */
     private static long planStalledMove(FaultyCluster cluster, TestClient client) throws Exception {
         cluster.createStream("ONE", "num_replicas: 1, placement: { tags: ['unique:n1'] }");

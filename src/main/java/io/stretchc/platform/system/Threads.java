@@ -9,6 +9,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -27,9 +29,19 @@ public final class Threads {
         return Executors.newFixedThreadPool(size, work -> daemon(name, work));
     }
 
-    /** Creates a pool that has a thread for every task. The caller must limit the tasks, and shut the pool down. */
+    /**
+     * Creates a pool that has a thread for every task. The caller must limit the tasks, and shut the pool down, which
+     * waits for {@link UninterruptedWork}.
+     */
     public static ExecutorService growingPool(String name) {
-        return Executors.newCachedThreadPool(work -> daemon(name, work));
+        return new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), work -> daemon(name, work)) {
+            @Override
+            public List<Runnable> shutdownNow() {
+                UninterruptedWork.runAfterAll(super::shutdownNow);
+                return List.of(); // no task waits for a thread
+            }
+        };
     }
 
     /** Lets the running tasks of a pool finish, and interrupts those that take longer than this. */
