@@ -1,6 +1,5 @@
 package io.stretchc.recovery.repair;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
@@ -20,11 +19,24 @@ import java.util.Set;
  * that starts no repair, and the conditions of the step or the verification still fail.
  */
 public interface Probes {
+    /** The result of a probe is unknown. The message is a sentence with the reason. */
+    final class NoAnswerException extends Exception {
+        public NoAnswerException(Exception cause) {
+            super(cause.getMessage(), cause);
+        }
+
+        @Override
+        public String getMessage() {
+            return String.valueOf(super.getMessage());
+        }
+    }
+
     /** Returns the snapshot with its {@linkplain EnlargedGroup enlarged Raft groups}. */
-    ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws QueryFault;
+    ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws NoAnswerException;
 
     /** Returns those of the groups that have a member which counts too few peers. */
-    List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault;
+    List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
+            throws NoAnswerException;
 
     /** Returns whether the run can log in to the account of a stream, which the plan need not mention. */
     boolean hasCredentialsFor(StreamId stream);

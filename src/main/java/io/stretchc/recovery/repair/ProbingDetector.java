@@ -1,8 +1,8 @@
 package io.stretchc.recovery.repair;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.repair.Probes.NoAnswerException;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public abstract class ProbingDetector implements Detector {
     }
 
     /** Returns one remedy for all occurrences. */
-    protected abstract Optional<Repair> probe(ClusterSnapshot snapshot) throws QueryFault;
+    protected abstract Optional<Repair> probe(ClusterSnapshot snapshot) throws NoAnswerException;
 
     /** Returns what the probe finds out, as a clause that can follow "whether". */
     protected abstract String describeQuestion();
@@ -66,7 +66,7 @@ public abstract class ProbingDetector implements Detector {
         try {
             found = probe(snapshot).flatMap(this::keepPossible);
             unknown = Optional.empty();
-        } catch (QueryFault e) {
+        } catch (NoAnswerException e) {
             found = Optional.empty();
             unknown = Optional.of("no answer shows whether " + describeQuestion() + ": "
                     + Messages.toOneLine(e.getMessage()).replaceFirst("\\.$", ""));

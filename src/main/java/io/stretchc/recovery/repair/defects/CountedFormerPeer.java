@@ -1,6 +1,5 @@
 package io.stretchc.recovery.repair.defects;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.platform.text.Messages;
@@ -13,6 +12,7 @@ import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.PlannedRepair;
 import io.stretchc.recovery.repair.PlannedRepair.Urgency;
+import io.stretchc.recovery.repair.Probes.NoAnswerException;
 import io.stretchc.recovery.repair.ProbingDetector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
@@ -43,7 +43,7 @@ final class CountedFormerPeer extends Defect {
     public Detector watch(RepairSite site) {
         return new ProbingDetector(site) {
             @Override
-            protected Optional<Repair> probe(ClusterSnapshot snapshot) throws QueryFault {
+            protected Optional<Repair> probe(ClusterSnapshot snapshot) throws NoAnswerException {
                 return Repair.ofAny(
                         "a Raft group still counts a former peer, which reduces its fault tolerance",
                         site.probes().withEnlargedGroups(snapshot).streams().stream()

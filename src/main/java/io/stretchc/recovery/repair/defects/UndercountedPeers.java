@@ -1,6 +1,5 @@
 package io.stretchc.recovery.repair.defects;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.status.Invariant;
@@ -11,6 +10,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
 import io.stretchc.recovery.repair.Examination;
+import io.stretchc.recovery.repair.Probes.NoAnswerException;
 import io.stretchc.recovery.repair.ProbingDetector;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.repair.RepairSite;
@@ -127,7 +127,7 @@ final class UndercountedPeers extends Defect {
         }
 
         @Override
-        protected Optional<Repair> probe(ClusterSnapshot snapshot) throws QueryFault {
+        protected Optional<Repair> probe(ClusterSnapshot snapshot) throws NoAnswerException {
             Stream<ReplicaGroup> scaled = replicated.stream()
                     .flatMap(stream -> stream.in(snapshot).stream())
                     .filter(stream -> stream.members().size() == stream.config().replicas())

@@ -58,9 +58,11 @@ final class ClusterProbes implements Probes {
     }
 
     /** Runs a query on the engine's thread. */
-    private <T> T ask(Query<T> query) throws QueryFault {
+    private <T> T ask(Query<T> query) throws NoAnswerException {
         try {
             return query.run();
+        } catch (QueryFault e) {
+            throw new NoAnswerException(e);
         } finally {
             session.poller.recordActivity();
         }
@@ -69,22 +71,24 @@ final class ClusterProbes implements Probes {
     private <T> T askOrElse(Query<T> query, T nothing) {
         try {
             return ask(query);
-        } catch (QueryFault e) {
+        } catch (NoAnswerException e) {
             session.say("  Warning: a check could not run: " + Messages.toOneLine(e.getMessage()));
             return nothing;
         }
     }
 
     @Override
-    public ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws QueryFault {
-        ClusterSnapshot probed = ask(() -> session.setup.cluster().withEnlargedGroups(snapshot));
-        RaftGroupReader.requireAnswers(probed.gaps());
-        return probed;
+    public ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws NoAnswerException {
+        return ask(() -> {
+            ClusterSnapshot probed = session.setup.cluster().withEnlargedGroups(snapshot);
+            RaftGroupReader.requireAnswers(probed.gaps());
+            return probed;
+        });
     }
 
     @Override
     public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
-            throws QueryFault {
+            throws NoAnswerException {
         return ask(() -> session.setup.cluster().findUndercountedGroups(groups, snapshot));
     }
 
