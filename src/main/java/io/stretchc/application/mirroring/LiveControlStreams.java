@@ -6,24 +6,20 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.MessageReader;
-import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.nats.JetStreamClient;
-import io.stretchc.nats.RemovalArchive;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.ControlStreams;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
-/** The streams that stretchc keeps for itself in the live clusters. */
+/** The control buckets and guards of the live clusters. */
 record LiveControlStreams(LiveStreamHistory.AccountConnections connections) implements ControlStreams {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final String API = MessageReader.LOCAL_API + ".STREAM.";
@@ -80,13 +76,6 @@ record LiveControlStreams(LiveStreamHistory.AccountConnections connections) impl
         if (!reply.hasError(ErrorCode.STREAM_NOT_FOUND)) {
             requireSuccess(reply, site, id);
         }
-    }
-
-    @Override
-    public Optional<String> saveMessages(SiteName site, StreamId stream, SequenceSet messages, long maxBytes)
-            throws QueryFault {
-        JetStreamClient account = Objects.requireNonNull(connections.findClient(site, stream.account()));
-        return new RemovalArchive(account, site).save(stream.name(), messages, maxBytes);
     }
 
     private ClusterQuery.Reply ask(String operation, SiteName site, StreamId stream, String request) throws QueryFault {

@@ -215,7 +215,7 @@ final class StreamComparison {
         Set<StreamId> declared =
                 topology.source().streamEntries().stream().map(StreamId::of).collect(Collectors.toSet());
         return snapshot.streams().stream()
-                .filter(stream -> !declared.contains(StreamId.of(stream)) && !SiteLink.isAuxiliary(snapshot, stream))
+                .filter(stream -> !declared.contains(StreamId.of(stream)) && !SiteLink.isGuard(snapshot, stream))
                 .map(stream -> StreamPath.of(snapshot.accountName(stream.account()), stream.name()))
                 .sorted()
                 .toList();

@@ -26,7 +26,6 @@ import io.stretchc.cluster.status.report.ClusterState;
 import io.stretchc.cluster.status.report.ClusterStatus;
 import io.stretchc.cluster.status.report.Health;
 import io.stretchc.compiler.mirroring.ControlBucket;
-import io.stretchc.compiler.mirroring.RemovalStream;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
@@ -200,8 +199,7 @@ public final class StatusCommand extends AbstractCommand {
             if (backups != null && status.mirroring().isPrimary(site.name())) {
                 backedUpUntil.putAll(
                         backups.savedUntil(snapshot, status.mirroring().time()));
-                List<String> own = List.of(ControlBucket.streamName(site.name()), RemovalStream.name(site.name()));
-                backedUpUntil.keySet().removeIf(stream -> own.contains(stream.name()));
+                backedUpUntil.keySet().removeIf(stream -> stream.name().equals(ControlBucket.streamName(site.name())));
             }
         }
         return MetricsMirroredStatus.render(status, faultTolerances, backedUpUntil);

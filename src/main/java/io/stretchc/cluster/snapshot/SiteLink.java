@@ -3,7 +3,6 @@ package io.stretchc.cluster.snapshot;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
-import io.stretchc.compiler.mirroring.RemovalStream;
 import io.stretchc.language.jetstream.JetStreamDomain;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
@@ -49,11 +48,9 @@ public final class SiteLink {
         return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
     }
 
-    /** Returns whether a stream is the {@link GuardStream} or the {@link RemovalStream} of the snapshot's site. */
-    public static boolean isAuxiliary(ClusterSnapshot snapshot, StreamState stream) {
+    /** Returns whether a stream is the {@link GuardStream} of the snapshot's site. */
+    public static boolean isGuard(ClusterSnapshot snapshot, StreamState stream) {
         String domain = snapshot.domain();
-        return domain != null
-                && (stream.name().equals(GuardStream.name(new SiteName(domain)))
-                        || stream.name().equals(RemovalStream.name(new SiteName(domain))));
+        return domain != null && stream.name().equals(GuardStream.name(new SiteName(domain)));
     }
 }

@@ -91,8 +91,7 @@ public final class StatusReader {
         ClusterState state = assessment.state();
         Overview overview = overviewOf(inputs, assessment.health(), guidance);
         long undeclared = context.snapshot().streams().stream()
-                .filter(s ->
-                        context.declaredStreams().find(s).isEmpty() && !SiteLink.isAuxiliary(context.snapshot(), s))
+                .filter(s -> context.declaredStreams().find(s).isEmpty() && !SiteLink.isGuard(context.snapshot(), s))
                 .count();
         return new ClusterStatus(
                 context.declaredCluster().name(),

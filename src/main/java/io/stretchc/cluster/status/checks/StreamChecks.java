@@ -415,9 +415,9 @@ public final class StreamChecks {
                     total,
                     tolerance);
             // Members that restarted empty never heard from the unreachable ones; those of a new stream have.
-            // A control bucket has the roles in its metadata, and is empty in a primary. The others may be empty.
+            // A control bucket has the roles in its metadata, and is empty in a primary. A guard is always empty.
             if (!SiteLink.isControlBucket(context.snapshot(), stream)
-                    && !SiteLink.isAuxiliary(context.snapshot(), stream)
+                    && !SiteLink.isGuard(context.snapshot(), stream)
                     && stream.live().replicas().stream().allMatch(c -> c.lastSequence() == 0)
                     && unreachable.stream()
                             .allMatch(m -> m.live().sinceLastContact().isZero())) {

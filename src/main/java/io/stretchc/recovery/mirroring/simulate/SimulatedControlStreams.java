@@ -1,7 +1,6 @@
 package io.stretchc.recovery.mirroring.simulate;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.language.jetstream.Subjects;
@@ -54,12 +53,6 @@ class SimulatedControlStreams implements ControlStreams {
     @Override
     public void removeGuard(SiteName site, String account) throws QueryFault {
         streamsOf(site).remove(new StreamId(account, GuardStream.name(site)));
-    }
-
-    /** A simulated message has no size, so there is room for all. */
-    @Override
-    public Optional<String> saveMessages(SiteName site, StreamId stream, SequenceSet messages, long maxBytes) {
-        return Optional.empty();
     }
 
     private Map<StreamId, SimulatedStream> streamsOf(SiteName site) throws QueryFault {

@@ -20,7 +20,6 @@ import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.mirroring.sync.LateDeletions;
 import io.stretchc.recovery.mirroring.sync.MirrorObstacle;
 import io.stretchc.recovery.mirroring.sync.PossibleLosses;
-import io.stretchc.recovery.mirroring.sync.UnprovenDeletions;
 import io.stretchc.recovery.mirroring.tail.FormerOrigin;
 import io.stretchc.recovery.mirroring.tail.TailNames;
 import io.stretchc.recovery.mirroring.tail.TailSaving;
@@ -345,37 +344,26 @@ final class Demotion {
             SiteStream successor = context.state().find(primary, id).orElseThrow();
             long lastMirrored =
                     former.firstUnmirrored().orElse(former.stream().stored().lastSequence() + 1) - 1;
-            var losses = new PossibleLosses(
-                    context.state(), primary, successor, context.site(), former.stream(), sites.history());
-            SequenceSet lost = losses.findBeforeFork(lastMirrored);
+            SequenceSet lost = new PossibleLosses(
+                            context.state(), primary, successor, context.site(), former.stream(), sites.history())
+                    .findBeforeFork(lastMirrored);
             if (!lost.isEmpty()) {
-                throw lastCopy(id, lost, "");
-            }
-            SequenceSet unproven = losses.findUnprovenBeforeFork(lastMirrored);
-            Optional<String> unsaved =
-                    new UnprovenDeletions(sites.control(), context.topology(), context.site()).save(id, unproven);
-            if (unsaved.isPresent()) {
-                throw lastCopy(id, unproven, " They were not saved: " + unsaved.get() + ".");
-            }
-        }
+                var commands = new CliCommands(context.topology()
+                        .resolve(SiteView.ofServers(context.site()))
+                        .backbone());
+                throw ApplyFailure.refused(
+                        ApplyFailure.Reason.UNMIRRORED_MESSAGES,
+                        """
+                        stream `%s` was not replaced with a mirror: it may have the last copy of %s
 
-        private ApplyFailure lastCopy(StreamId id, SequenceSet messages, String furtherCause) {
-            var commands = new CliCommands(context.topology()
-                    .resolve(SiteView.ofServers(context.site()))
-                    .backbone());
-            return ApplyFailure.refused(
-                    ApplyFailure.Reason.UNMIRRORED_MESSAGES,
-                    """
-                    stream `%s` was not replaced with a mirror: it may have the last copy of %s
-
-                    The primary `%s` lacks them, and nothing shows that clients deleted them there.%s If they are needed, \
-                    back up the stream with `%s`. Delete it with `%s`, then run this command again to resume.""",
-                    id,
-                    PossibleLosses.describe(messages),
-                    context.otherSite(),
-                    furtherCause,
-                    commands.backUpStream(id, "backup-" + id.name()),
-                    commands.forStream(id, "rm"));
+                        The primary `%s` lacks them, and nothing shows that clients deleted them there. If they are needed, \
+                        back up the stream with `%s`. Delete it with `%s`, then run this command again to resume.""",
+                        id,
+                        PossibleLosses.describe(lost),
+                        primary,
+                        commands.backUpStream(id, "backup-" + id.name()),
+                        commands.forStream(id, "rm"));
+            }
         }
 
         /**

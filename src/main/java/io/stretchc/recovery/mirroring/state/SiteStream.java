@@ -10,7 +10,6 @@ import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
-import io.stretchc.compiler.mirroring.RemovalStream;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.ServerName;
@@ -182,11 +181,10 @@ public record SiteStream(
                 && Fork.fromMetadata(metadata()).isEmpty();
     }
 
-    /** Returns whether it is not one that stretchc keeps for itself in its site, or a saved tail. */
+    /** Returns whether it is not the control bucket or the guard of its site, or a saved tail. */
     public boolean holdsApplicationData(SiteName site) {
         return !id.name().equals(ControlBucket.streamName(site))
                 && !id.name().equals(GuardStream.name(site))
-                && !id.name().equals(RemovalStream.name(site))
                 && SavedTail.of(site, this).isEmpty();
     }
 

@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 /**
  * Removes from each mirror the messages that its origin has deleted, purged or discarded. nats-server mirrors only appended
  * messages. A message is removed only if the origin is known to have had it, and to have removed it from all its replicas.
- * {@link PossibleLosses} stay, and are recorded. {@link UnprovenDeletions} are saved first.
+ * {@link PossibleLosses} stay, and are recorded.
  */
 public final class Deletions {
     private final Sites sites;
@@ -38,24 +38,17 @@ public final class Deletions {
     /**
      * What the comparison of a mirror with its origin has found.
      *
-     * @param unproven those of the deleted messages that must be saved
      * @param mirrored all messages of the mirror, if any is deleted
      * @param update what it adds to the {@link LossRecord}
      */
     private record Comparison(
             StageContext.Pair pair,
             SequenceSet deleted,
-            SequenceSet unproven,
             SequenceSet mirrored,
             Optional<UnaryOperator<LossRecord>> update,
             Optional<MirrorObstacle> obstacle) {
-        static Comparison withoutDeletions(
-                StageContext.Pair pair, Optional<UnaryOperator<LossRecord>> update, Optional<MirrorObstacle> obstacle) {
-            return new Comparison(pair, SequenceSet.EMPTY, SequenceSet.EMPTY, SequenceSet.EMPTY, update, obstacle);
-        }
-
         static Comparison failed(StageContext.Pair pair, MirrorObstacle obstacle) {
-            return withoutDeletions(pair, Optional.empty(), Optional.of(obstacle));
+            return new Comparison(pair, SequenceSet.EMPTY, SequenceSet.EMPTY, Optional.empty(), Optional.of(obstacle));
         }
 
         static Comparison failed(StageContext.Pair pair, MirrorObstacle.Kind kind) {
@@ -126,8 +119,10 @@ public final class Deletions {
                 ? OptionalLong.empty()
                 : PossibleLosses.of(context, pair, history).searchForReusedSequence();
         if (reused.isPresent()) {
-            return Comparison.withoutDeletions(
+            return new Comparison(
                     pair,
+                    SequenceSet.EMPTY,
+                    SequenceSet.EMPTY,
                     Optional.of(record -> record.withReusedSequence(reused.getAsLong())),
                     Optional.of(MirrorObstacle.of(pair.origin().id(), MirrorObstacle.Kind.RECREATED)));
         }
@@ -136,7 +131,7 @@ public final class Deletions {
             Optional<UnaryOperator<LossRecord>> update = damage.isPresent()
                     ? Optional.empty()
                     : Optional.of(record -> asCompared(record, pair, SequenceSet.EMPTY));
-            return Comparison.withoutDeletions(pair, update, Optional.empty());
+            return new Comparison(pair, SequenceSet.EMPTY, SequenceSet.EMPTY, update, Optional.empty());
         }
         if (damage.isEmpty()) {
             return compareSequences(pair, losses);
@@ -152,8 +147,12 @@ public final class Deletions {
         SequenceSet mirrored = history.readSequences(context.site(), id).stored();
         SequenceSet absent =
                 mirrored.minus(history.readSequences(context.otherSite(), id).stored());
-        return Comparison.withoutDeletions(
-                pair, Optional.of(record -> record.withAlsoKept(absent)), Optional.of(damage));
+        return new Comparison(
+                pair,
+                SequenceSet.EMPTY,
+                SequenceSet.EMPTY,
+                Optional.of(record -> record.withAlsoKept(absent)),
+                Optional.of(damage));
     }
 
     /**
@@ -188,9 +187,9 @@ public final class Deletions {
         if (!absent.isEmpty() && !new MirrorLineage(context, history).isContinuous(pair)) {
             return Comparison.failed(pair, MirrorObstacle.Kind.RECREATED);
         }
-        SequenceSet unconfirmed = losses == Losses.KEEP ? absent : SequenceSet.EMPTY;
-        PossibleLosses possible = PossibleLosses.of(context, pair, history);
-        SequenceSet kept = possible.among(unconfirmed, origin);
+        SequenceSet kept = losses == Losses.KEEP
+                ? PossibleLosses.of(context, pair, history).among(absent, origin)
+                : SequenceSet.EMPTY;
         Optional<MirrorObstacle> missing = new MissingMessages(
                         context.otherSite(), pair.origin(), context.site(), pair.mirror(), history)
                 .findFirst(origin, mirror)
@@ -201,7 +200,6 @@ public final class Deletions {
         return new Comparison(
                 pair,
                 absent.minus(kept),
-                possible.findUnproven(unconfirmed.minus(kept), origin),
                 mirror.stored(),
                 Optional.of(update),
                 MirrorObstacle.ofPossibleLosses(id, kept).or(() -> missing));
@@ -240,17 +238,13 @@ public final class Deletions {
     }
 
     private Optional<MirrorObstacle> remove(StreamId id, Comparison found) throws QueryFault {
-        Optional<MirrorObstacle> unsaved = new UnprovenDeletions(sites.control(), context.topology(), context.site())
-                .save(id, found.unproven())
-                .map(cause -> new MirrorObstacle(id, MirrorObstacle.Kind.NOT_SAVED, cause));
-        SequenceSet unwanted = unsaved.isPresent() ? found.deleted().minus(found.unproven()) : found.deleted();
-        if (unwanted.isEmpty()) {
-            return unsaved;
+        if (found.deleted().isEmpty()) {
+            return Optional.empty();
         }
-        sites.removeMessages(context.site(), id, unwanted, found.mirrored());
-        SequenceSet left = history.readSequences(context.site(), id).stored().intersect(unwanted);
+        sites.removeMessages(context.site(), id, found.deleted(), found.mirrored());
+        SequenceSet left = history.readSequences(context.site(), id).stored().intersect(found.deleted());
         return left.isEmpty()
-                ? unsaved
+                ? Optional.empty()
                 : Optional.of(new MirrorObstacle(id, MirrorObstacle.Kind.NOT_REMOVED, Long.toString(left.first())));
     }
 

@@ -63,13 +63,8 @@ public record LateDeletions(Sites sites, StageContext context) {
         if (damage.isPresent()) {
             return damage.map(MirrorObstacle::describe);
         }
-        var losses = new PossibleLosses(context.state(), context.site(), former, primary, successor, history);
-        SequenceSet kept = losses.among(absent, left);
-        Optional<String> unsaved = new UnprovenDeletions(sites.control(), context.topology(), primary)
-                .save(former.id(), losses.findUnproven(absent.minus(kept), left));
-        if (unsaved.isPresent()) {
-            return unsaved;
-        }
+        SequenceSet kept = new PossibleLosses(context.state(), context.site(), former, primary, successor, history)
+                .among(absent, left);
         if (!kept.equals(absent)) {
             remove(former.id(), absent.minus(kept), stored);
         }

@@ -28,7 +28,6 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         LEADER_DAMAGED,
         RECREATED,
         ORIGIN_MAY_HAVE_LOST,
-        NOT_SAVED,
         NOT_REMOVED,
         LACKS_MESSAGE
     }
@@ -74,7 +73,7 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
     public boolean isTemporary() {
         return switch (kind) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED, NOT_REMOVED -> true;
-            case FOLLOWER_DAMAGED, LEADER_DAMAGED, RECREATED, ORIGIN_MAY_HAVE_LOST, NOT_SAVED, LACKS_MESSAGE -> false;
+            case FOLLOWER_DAMAGED, LEADER_DAMAGED, RECREATED, ORIGIN_MAY_HAVE_LOST, LACKS_MESSAGE -> false;
         };
     }
 
@@ -103,7 +102,6 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
                         stream);
             case ORIGIN_MAY_HAVE_LOST ->
                 Messages.format("the origin of `%s` lacks %s, which it may have lost", stream, detail);
-            case NOT_SAVED -> detail;
             case NOT_REMOVED -> Messages.format("the mirror of `%s` has not removed message %s", stream, detail);
             case LACKS_MESSAGE ->
                 Messages.format("the mirror of `%s` lacks message %s, and will not fetch it again", stream, detail);
@@ -127,13 +125,6 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
                         commands.backUpStream(stream, "backup-" + stream.name()),
                         mirrors.otherSite(),
                         DisplayedArgument.quote(stream.path()));
-            case NOT_SAVED ->
-                Messages.format(
-                        """
-                        The mirror may have their last copy, so it keeps them until they can be saved. If clients have deleted \
-                        them, run `checkpoint` with `--confirm-deleted %s`. Otherwise back up the mirror first, with `%s`.""",
-                        DisplayedArgument.quote(stream.path()),
-                        commands.backUpStream(stream, "backup-" + stream.name()));
             case RECREATED, NOT_REMOVED, LACKS_MESSAGE ->
                 Messages.format(
                         "Back up what you need of the mirror, and delete it with `%s`. Then run `plan`, which copies the stream again.",

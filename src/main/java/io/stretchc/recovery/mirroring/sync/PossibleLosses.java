@@ -27,8 +27,7 @@ import java.util.stream.LongStream;
  *
  * <p>A server reports what its store loses only while it leads. It forgets that when it stops, may not notice what was lost
  * while it was down, and takes over the gaps of a leader when it catches up. So an absent message counts as deleted only if
- * a witness has had it without interruption, or if a limit would have removed it anyway. Only the limit is a proof: the
- * others are {@link UnprovenDeletions}.
+ * a witness has had it without interruption, or if a limit would have removed it anyway.
  */
 public record PossibleLosses(
         MirroredState state,
@@ -64,38 +63,6 @@ public record PossibleLosses(
         }
         SequenceSet shared = history.readSequences(copySite, id()).stored().upTo(lastMirrored);
         return shared.isEmpty() ? shared : findIn(shared, OptionalLong.of(shared.last()));
-    }
-
-    /** Returns the messages of a former primary, up to this sequence, whose absence from the origin no limit explains. */
-    public SequenceSet findUnprovenBeforeFork(long lastMirrored) throws QueryFault {
-        if (isRuledOutByCounts()) {
-            return SequenceSet.EMPTY;
-        }
-        SequenceSet shared = history.readSequences(copySite, id()).stored().upTo(lastMirrored);
-        if (shared.isEmpty()) {
-            return shared;
-        }
-        StoredSequences original = history.readSequences(originSite, id());
-        return findUnproven(shared.minus(original.stored()), original, OptionalLong.of(shared.last()));
-    }
-
-    /** Returns those of these messages whose absence from the origin no limit explains. The copy has the newest messages. */
-    SequenceSet findUnproven(SequenceSet absent, StoredSequences original) throws QueryFault {
-        return findUnproven(absent, original, OptionalLong.empty());
-    }
-
-    private SequenceSet findUnproven(SequenceSet absent, StoredSequences original, OptionalLong lastShared)
-            throws QueryFault {
-        if (absent.isEmpty()) {
-            return absent;
-        }
-        var limits = new ObsoleteMessages(originSite, origin, copySite, copy, history);
-        SequenceSet needed = absent.minus(limits.findBeyondStreamLimits(absent, original));
-        try {
-            return needed.minus(limits.findSuperseded(needed, lastShared));
-        } catch (QueryFault e) {
-            return needed; // A store can have too many objects to list. What is not known to be obsolete is saved.
-        }
     }
 
     /** Returns those of a mirror. It lists the sequences of both streams, unless their counts make that needless. */

@@ -108,12 +108,6 @@ public class ModelSites extends SimulatedSites {
     /** Whether records and guards cannot be saved. */
     public boolean rejectsControlWrites;
 
-    /** The sequences that each site has saved before their removal. */
-    public final Map<SiteName, Set<Long>> savedSequences = new TreeMap<>();
-
-    /** Whether there is no room for those. */
-    public boolean rejectsSavedMessages;
-
     /** The steps that the servers refuse. */
     public Predicate<StreamAction> rejects = action -> false;
 
@@ -443,17 +437,6 @@ public class ModelSites extends SimulatedSites {
             public void saveGuard(SiteName site, StreamSpec guard) throws QueryFault {
                 requireAccepted();
                 super.saveGuard(site, guard);
-            }
-
-            @Override
-            public Optional<String> saveMessages(SiteName site, StreamId stream, SequenceSet messages, long maxBytes) {
-                if (rejectsSavedMessages) {
-                    return Optional.of("it is full");
-                }
-                messages.stream()
-                        .filter(get(site, stream).messages::containsKey)
-                        .forEach(savedSequences.computeIfAbsent(site, absent -> new TreeSet<>())::add);
-                return Optional.empty();
             }
 
             private void requireAccepted() throws QueryFault {
