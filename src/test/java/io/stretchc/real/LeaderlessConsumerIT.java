@@ -69,6 +69,7 @@ final class LeaderlessConsumerIT {
                         new ScriptedAccount(),
                         /* mayHaveTiers= */ false,
                         Set.of(),
+                        List.of(),
                         (stream, consumer) -> consumer.replicas())
                 .findObjection(new RescaleConsumers(ORDERS, List.of("billing")), snapshot)
                 .orElseThrow();

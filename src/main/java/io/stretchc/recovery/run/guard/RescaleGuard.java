@@ -12,6 +12,7 @@ import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StreamId;
@@ -36,12 +37,14 @@ import java.util.function.ToIntBiFunction;
  *
  * @param mayHaveTiers whether the cluster is in operator mode
  * @param lostServers those that were declared permanently lost. Any other unreachable server may return and vote
+ * @param approvedLosses the consumers that the plan lists as at risk. Their growth must not hold up a failover
  * @param originalReplicas gives the configured replicas that a consumer has at the end of its repair
  */
 public record RescaleGuard(
         Cluster cluster,
         boolean mayHaveTiers,
         Set<ServerName> lostServers,
+        List<ConsumerLoss> approvedLosses,
         ToIntBiFunction<StreamId, ConsumerState> originalReplicas) {
     /** The engine waits for this reply. */
     private static final Duration INFO_TIMEOUT = Duration.ofSeconds(1);
@@ -70,12 +73,19 @@ public record RescaleGuard(
                 int grown = next == 1 ? original : next;
                 if (growsInStages(stream, grown, snapshot)) {
                     needsInterimTier = true;
-                } else if (mayElectEmptyLeader(stream, grown, snapshot)) {
+                } else if (mayElectEmptyLeader(stream, grown, snapshot) && !isResetApproved(id, consumer)) {
                     return Optional.of(describeUnsafeGrowth(stream, consumer, findUnreachablePeers(stream, snapshot)));
                 }
             }
         }
         return needsInterimTier ? findMissingTier(stream.account()) : Optional.empty();
+    }
+
+    private boolean isResetApproved(StreamId stream, ConsumerState consumer) {
+        return approvedLosses.stream()
+                .anyMatch(loss -> loss.outcome() == ConsumerLoss.Outcome.LOST
+                        && loss.streamId().equals(stream)
+                        && loss.consumers().contains(consumer.name()));
     }
 
     /** Returns whether only one replica of a consumer has its position, so that it grows as from one replica. */

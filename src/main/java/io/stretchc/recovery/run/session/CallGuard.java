@@ -165,6 +165,7 @@ public record CallGuard(ApplySession session) {
                             session.setup.cluster(),
                             session.setup.topology().backbone().access().operator() != null,
                             session.permanentlyLostServers(),
+                            session.plan().consumers(),
                             session.consumerRepairs::originalReplicas)
                     .findObjection(repair.action(), snapshot);
             if (unsafeScaling.isPresent()) {

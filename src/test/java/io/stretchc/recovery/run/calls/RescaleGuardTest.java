@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.ConsumerState.ReplicaPosition;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.run.guard.RescaleGuard;
 import io.stretchc.recovery.steps.Action;
@@ -83,6 +84,7 @@ class RescaleGuardTest {
                     new ScriptedAccount(),
                     /* mayHaveTiers= */ false,
                     lostServers,
+                    List.of(),
                     (stream, consumer) -> growth.originalReplicas());
             ClusterSnapshot snapshot = growth.cluster(version, replicas)
                     .killed(DOWN.subList(0, down).toArray(String[]::new))
@@ -95,8 +97,9 @@ class RescaleGuardTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false", "1, true"})
-    void aMoveFromLostPeersOffersAConsumerThoseFirst(int lost, boolean objects) throws QueryFault {
+    @CsvSource({"2, KEPT, false", "1, KEPT, true", "1, LOST, false"})
+    void aMoveFromLostPeersOffersAConsumerThoseFirst(int lost, ConsumerLoss.Outcome listed, boolean objects)
+            throws QueryFault {
         ClusterFixture cluster = Growth.SCALE_UP.cluster("2.12.15", 3);
         cluster.stream("foo").members = new ArrayList<>(SERVERS);
         cluster.killed(DOWN.subList(0, lost).toArray(String[]::new));
@@ -104,6 +107,7 @@ class RescaleGuardTest {
                 new ScriptedAccount(),
                 /* mayHaveTiers= */ false,
                 DOWN.stream().map(ServerName::new).collect(Collectors.toSet()),
+                List.of(new ConsumerLoss("APP", "foo", List.of("dur"), listed, "")),
                 (stream, consumer) -> 1);
 
         assertThat(guard.findObjection(Growth.SCALE_UP.action(3), cluster.snapshot())
@@ -145,7 +149,8 @@ class RescaleGuardTest {
                         .toList());
         ClusterSnapshot snapshot = healthy.with(
                 healthy.servers(), healthy.meta(), List.of(foo.with(foo.members(), List.of(leaderless), foo.live())));
-        return new RescaleGuard(new ScriptedAccount(), /* mayHaveTiers= */ false, Set.of(), (stream, consumer) -> 1)
+        return new RescaleGuard(
+                        new ScriptedAccount(), /* mayHaveTiers= */ false, Set.of(), List.of(), (stream, consumer) -> 1)
                 .findObjection(action, snapshot);
     }
 
@@ -154,6 +159,7 @@ class RescaleGuardTest {
                 new ScriptedAccount(accountInfo),
                 /* mayHaveTiers= */ true,
                 Set.of(),
+                List.of(),
                 (stream, consumer) -> growth.originalReplicas());
         return guard.findObjection(growth.action(3), growth.cluster(version, 3).snapshot());
     }
