@@ -4,6 +4,7 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MissingReply;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.Instruction.Stretchc;
@@ -35,7 +36,9 @@ public final class UndeployedChanges {
     /** Reports what is missing, and returns the exit code of {@code apply}. */
     public ExitCode check(Path topologyFile) throws QueryFault {
         PlanRequest request = PlanRequest.forCheck(topologyFile, connection);
-        PlanResult result = new PlanCreator(console.withoutMessages(), request).planOnly(this::planChange, reply -> {});
+        var missingReplies = new ArrayList<MissingReply>();
+        PlanResult result =
+                new PlanCreator(console.withoutMessages(), request).planOnly(this::planChange, missingReplies::add);
         if (result instanceof PlanResult.Refused refused) {
             return report(
                     request,
@@ -44,9 +47,13 @@ public final class UndeployedChanges {
         if (result instanceof PlanResult.Planned planned) {
             changes.addAll(ScenarioSelector.listChanges(planned.plan()));
         }
-        return changes.isEmpty()
-                ? ExitCode.OK
-                : report(request, "Still to do: " + Messages.joinAbbreviated(changes, MAX_LISTED, MAX_LISTED) + ".");
+        if (!changes.isEmpty()) {
+            return report(request, "Still to do: " + Messages.joinAbbreviated(changes, MAX_LISTED, MAX_LISTED) + ".");
+        }
+        if (!missingReplies.isEmpty()) {
+            throw missingReplies.get(0).toFault();
+        }
+        return ExitCode.OK;
     }
 
     private PlanResult planChange(LiveTopology topology, PlanInput input) {
