@@ -29,12 +29,13 @@ final class StrayConsumerReplicaIT {
                     .at("/cluster/leader")
                     .asText();
             List<String> outdated = List.of(leader, leader.equals("n1") ? "n2" : "n1", "n4");
-            cluster.proposeConsumerPeers("ORDERS", "billing", outdated);
-            await().untilAsserted(() ->
-                    assertThat(cluster.peersOf("ORDERS", "billing")).hasSameElementsAs(outdated));
-            cluster.kill("n4");
+            Runnable proposal = cluster.prepareConsumerProposal("ORDERS", "billing", outdated);
+            cluster.kill("n4"); // A running server would reject the assignment, which deletes a new consumer.
             await().untilAsserted(() -> cluster.api("STREAM.NAMES", ""));
             await().until(() -> cluster.publish("other", 10));
+            proposal.run();
+            await().untilAsserted(() ->
+                    assertThat(cluster.peersOf("ORDERS", "billing")).hasSameElementsAs(outdated));
             CommandRun planned = cluster.plan("--lost", "n4");
             assertThat(planned.code()).as("%s", planned).isZero();
 

@@ -80,11 +80,15 @@ final class StrayConsumerReplica extends Defect {
             Stream<StreamState> streams = Scopes.isVerification(site.step())
                     ? snapshot.streams().stream()
                     : site.stream().in(snapshot).stream();
-            return streams.flatMap(stream -> findRepair(stream, snapshot).stream())
+            return Repair.ofAny(
+                            "a consumer has a peer that the stream has left",
+                            streams.flatMap(stream -> findRemedy(stream, snapshot).stream())
+                                    .toList())
+                    .stream()
                     .toList();
         }
 
-        private Optional<Repair> findRepair(StreamState stream, ClusterSnapshot snapshot) {
+        private Optional<RescaleConsumers> findRemedy(StreamState stream, ClusterSnapshot snapshot) {
             StreamId id = StreamId.of(stream);
             List<ConsumerState> affected = stream.findConsumersWithStrayReplica(snapshot);
             boolean isRepairable = !affected.isEmpty()
@@ -92,11 +96,7 @@ final class StrayConsumerReplica extends Defect {
                     && MovingStream.of(stream, site.step(), snapshot).isSettled()
                     && attempts.getOrDefault(id, 0) < MAX_ATTEMPTS
                     && site.probes().hasCredentialsFor(id);
-            return isRepairable
-                    ? Optional.of(Repair.of(
-                            "a consumer has a peer that the stream has left",
-                            new RescaleConsumers(id, Groups.names(affected))))
-                    : Optional.empty();
+            return isRepairable ? Optional.of(new RescaleConsumers(id, Groups.names(affected))) : Optional.empty();
         }
 
         @Override
