@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.language.topology.KubernetesSettings;
+import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
 import java.io.BufferedReader;
@@ -46,7 +47,7 @@ public final class PortForwards implements AutoCloseable {
     private final CountDownLatch anyListens = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final CountDownLatch firstAttempts;
-    private final ShutdownHook onExit = new ShutdownHook(this::stopProcesses);
+    private final ShutdownHook onExit = ShutdownHook.disconnecting(this::stopProcesses);
 
     private PortForwards(Map<String, String> environment, int servers) {
         this.environment = environment;
@@ -76,7 +77,7 @@ public final class PortForwards implements AutoCloseable {
                                     "pod/" + Workload.of(server).pod(),
                                     localPort + ":" + server.ports().client())),
                     environment);
-            Threads.start("port-forward", () -> forwards.keepRunning(command));
+            Threads.start("port-forward", () -> forwards.keepRunning(ProcessRunner.inOwnSession(command)));
         }
         forwards.awaitStart();
         return forwards;

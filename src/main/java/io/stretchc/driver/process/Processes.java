@@ -5,7 +5,6 @@ import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.release.ServerFact;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Processes {
     private static final Logger LOG = LoggerFactory.getLogger(Processes.class);
-    private static final List<String> SETSID_PATHS = List.of("/usr/bin/setsid", "/bin/setsid");
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MAX_POLLS = 1000;
@@ -144,11 +142,7 @@ public final class Processes {
         if (server.namespace() != null) {
             command.addAll(List.of("ip", "netns", "exec", server.namespace()));
         }
-        SETSID_PATHS.stream()
-                .filter(s -> Files.isExecutable(Path.of(s)))
-                .findFirst()
-                .ifPresent(command::add);
-        command.addAll(server.command());
+        command.addAll(ProcessRunner.inOwnSession(server.command()));
         var builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,10 +30,19 @@ public record ProcessRunner(Map<String, String> environment) {
 
     private static final int MAX_MESSAGE_BYTES = 64 * 1024;
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
+    private static final List<String> SETSID_PATHS = List.of("/usr/bin/setsid", "/bin/setsid");
 
     /** Runs a program in the root directory, with the environment of this process. */
     public static ProcessResult run(Duration timeout, String... command) {
         return new ProcessRunner(new ProcessBuilder().environment()).run(List.of(command), Path.of("/"), timeout);
+    }
+
+    /** Returns a command that Ctrl-C in the terminal does not reach; the same command on a system without {@code setsid}. */
+    public static List<String> inOwnSession(List<String> command) {
+        Stream<String> setsid = SETSID_PATHS.stream()
+                .filter(path -> Files.isExecutable(Path.of(path)))
+                .limit(1);
+        return Stream.concat(setsid, command.stream()).toList();
     }
 
     /** Finds a program on the PATH of this runner's environment. Java would search that of its own process. */

@@ -1,11 +1,16 @@
 package io.stretchc.platform.system;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A shutdown hook for a limited time: it runs if the process is told to exit (Ctrl-C, SIGTERM) before this is closed.
  */
 public final class ShutdownHook implements AutoCloseable {
+    /** Hooks run concurrently, so one that halts the process must not leave these to their own hooks. */
+    private static final Map<Thread, Runnable> DISCONNECTIONS = new ConcurrentHashMap<>();
+
     private final Thread hook;
 
     public ShutdownHook(Runnable cleanup) {
@@ -21,8 +26,18 @@ public final class ShutdownHook implements AutoCloseable {
     public ShutdownHook(Runnable cleanup, int exitCode) {
         this(() -> {
             cleanup.run();
-            UninterruptedWork.runAfterAll(() -> Runtime.getRuntime().halt(exitCode));
+            UninterruptedWork.runLast(() -> {
+                DISCONNECTIONS.values().forEach(Runnable::run);
+                Runtime.getRuntime().halt(exitCode);
+            });
         });
+    }
+
+    /** Registers a hook that takes connections away, after all {@link UninterruptedWork}. It may run twice. */
+    public static ShutdownHook disconnecting(Runnable disconnect) {
+        var registered = new ShutdownHook(() -> UninterruptedWork.runLast(disconnect));
+        DISCONNECTIONS.put(registered.hook, disconnect);
+        return registered;
     }
 
     @Override
@@ -43,7 +58,9 @@ public final class ShutdownHook implements AutoCloseable {
 
     private boolean tryRemove() {
         try {
-            return Runtime.getRuntime().removeShutdownHook(hook);
+            boolean isRemoved = Runtime.getRuntime().removeShutdownHook(hook);
+            DISCONNECTIONS.remove(hook);
+            return isRemoved;
         } catch (IllegalStateException e) {
             return false; // the process is ending, and the hook is running
         }
