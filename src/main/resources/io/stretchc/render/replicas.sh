@@ -1,6 +1,6 @@
 # unequal_replicas NAME=VALUE...: reads the reports of the servers. Prints a line for each stream with a leader whose
 # replicas do not report the same first sequence and the same number of removed messages, or are ahead of the leader.
-# Replicas with gaps that end at the same sequence must also have the same size.
+# Replicas with gaps that end at the same sequence must also have the same size, unless each rewrites messages.
 #   STREAM    only this stream; otherwise those with a replica on SERVER, and of them only those with this STORAGE
 unequal_replicas() {
   env STREAM= SERVER= STORAGE= "$@" awk '
@@ -33,7 +33,7 @@ unequal_replicas() {
           if (end[id, holder[i]] > end[id, leader[id]]) printf "%s\t%s ends at sequence %.0f; its leader %s at %.0f\n", id, holder[i], end[id, holder[i]], leader[id], end[id, leader[id]]
           else if (replica[id, holder[i]] != replica[id, leader[id]])
             print id "\t" holder[i] " " replica[id, holder[i]] "; its leader " leader[id] " " replica[id, leader[id]]
-          else if (end[id, holder[i]] == end[id, leader[id]] && size[id, holder[i]] != size[id, leader[id]])
+          else if (end[id, holder[i]] == end[id, leader[id]] && size[id, holder[i]] != size[id, leader[id]] && report[id] !~ /"subject_transform":[{]|"subject_delete_marker_ttl":[1-9]/)
             printf "%s\t%s has other gaps and %.0f bytes; its leader %s has %.0f\n", id, holder[i], size[id, holder[i]], leader[id], size[id, leader[id]]
         }
       }

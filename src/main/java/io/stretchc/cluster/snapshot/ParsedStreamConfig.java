@@ -107,6 +107,14 @@ public final class ParsedStreamConfig {
         return fields.path("allow_msg_ttl").asBoolean();
     }
 
+    /**
+     * Returns whether each replica changes the subject or the TTL header of a message by itself. The leader alone applies
+     * the transforms of a mirror or a source.
+     */
+    boolean isRewrittenByEachReplica() {
+        return fields.hasNonNull("subject_transform") || limit("subject_delete_marker_ttl") > 0;
+    }
+
     /** Returns whether time alone can remove messages. */
     public boolean expiresMessages() {
         return !maxAge().isZero() || allowsMessageTtl();

@@ -153,7 +153,8 @@ public record ReplicaDamage(
     private String describeSizes() {
         List<Replica> replicas = stream.live().replicas();
         if (replicas.stream()
-                .noneMatch(one -> replicas.stream().anyMatch(other -> ReplicaReadings.haveOtherGaps(one, other)))) {
+                .noneMatch(one ->
+                        replicas.stream().anyMatch(other -> ReplicaReadings.haveOtherGaps(stream, one, other)))) {
             return "";
         }
         return replicas.stream()

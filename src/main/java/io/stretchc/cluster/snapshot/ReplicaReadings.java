@@ -154,7 +154,8 @@ public final class ReplicaReadings {
     private Stream<Pair> pairs() {
         List<Replica> latest = readings.get(readings.size() - 1);
         if (latest.stream()
-                .allMatch(replica -> replica.hasSameCounts(latest.get(0)) && !haveOtherGaps(replica, latest.get(0)))) {
+                .allMatch(replica ->
+                        replica.hasSameCounts(latest.get(0)) && !haveOtherGaps(stream, replica, latest.get(0)))) {
             return Stream.empty();
         }
         List<Series> peers = stream.live().replicas().stream()
@@ -174,11 +175,14 @@ public final class ReplicaReadings {
 
     /**
      * Returns whether two readings have equally many gaps in the same range, but not the same size. The size is that of the
-     * uncompressed messages. Without gaps the sequences are the same, and another size has another cause, such as a subject
-     * transform that each server began to apply at its own time.
+     * uncompressed messages. Without gaps the sequences are the same. The size proves nothing if replicas rewrite
+     * messages, since each applies an edit of those settings at its own time.
      */
-    static boolean haveOtherGaps(Replica one, Replica other) {
-        return one.hasSameCounts(other) && one.countGaps() > 0 && one.bytes() != other.bytes();
+    static boolean haveOtherGaps(StreamState stream, Replica one, Replica other) {
+        return one.hasSameCounts(other)
+                && one.countGaps() > 0
+                && one.bytes() != other.bytes()
+                && !stream.config().parsed().isRewrittenByEachReplica();
     }
 
     private Series seriesOf(Replica observed) {
@@ -280,7 +284,7 @@ public final class ReplicaReadings {
             List<Boolean> results = own.readings().stream()
                     .flatMap(ours -> other.readings().stream()
                             .filter(ours::hasSameCounts)
-                            .map(theirs -> haveOtherGaps(ours, theirs)))
+                            .map(theirs -> haveOtherGaps(stream, ours, theirs)))
                     .toList();
             return !results.isEmpty() && !results.contains(false);
         }

@@ -206,6 +206,13 @@ final class ReplicaReadingsTest {
                 .contains(ComparedReplicas.MATCHING);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {",\"subject_transform\":{\"dest\":\"a.>\"}", ",\"subject_delete_marker_ttl\":1000000000"})
+    void anotherSizeIsNoDifferenceIfEachReplicaRewritesMessages(String settings) {
+        assertThat(firstReading("limits", settings, withOneLarger(179, 180)).conclude())
+                .contains(ComparedReplicas.MATCHING);
+    }
+
     @Test
     void otherGapsAreFoundWhileClientsWrite() {
         ReplicaReadings readings = firstReading("limits", "", withOneLarger(179, 180));

@@ -85,6 +85,21 @@ final class ShellReplicaGuardTest {
         assertThat(compare(selection, damageAllowed)).isEqualTo(outcome);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "subject_transform":{"dest":"a.>"}                | passes
+            "subject_delete_marker_ttl":1000000000            | passes
+            "mirror":{"subject_transforms":[{"dest":"a.>"}]}  | stops
+            """)
+    void sizesAreNotComparedIfEachReplicaRewritesMessages(String setting, String outcome) throws Exception {
+        String reading = report("n1", "99 1 100 990", 0) + report("n2", "99 1 100 991", 0);
+        for (int round = 0; round < READINGS; round++) {
+            Files.writeString(home.resolve("reading" + round), reading.replace("\"max_age\":0", setting));
+        }
+
+        assertThat(compare("STREAM=S", "")).isEqualTo(outcome);
+    }
+
     @Test
     void aMissingReportIsNoMatch() throws Exception {
         assertThat(compare("STREAM=S", "")).isEqualTo("waits");
