@@ -78,6 +78,15 @@ public final class ShellPlan {
             text.append(": \"${BACKUPS:?set BACKUPS to the backup directory}\"\n");
         }
         UnaryOperator<Step> withholding = UnsafeMove.withholdingCommands(plan.steps(), plan.version());
+        plan.steps().stream()
+                .map(withholding)
+                .filter(UnsafeMove::isWithheld)
+                .findFirst()
+                .ifPresent(step -> text.append("say "
+                        + quoteMessage(Messages.format(
+                                "Warning: this script stops at step `%s`, unless that is already done. %s",
+                                step.id().text(), UnsafeMove.ONLY_BY_APPLY))
+                        + "\n"));
         for (Step step : plan.steps()) {
             String stepId = quoteMessage(step.id().text());
             text.append("\n# " + Messages.escapeControls(step.id().text()) + ": "

@@ -32,6 +32,7 @@ import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.calls.MovePreflight;
 import io.stretchc.recovery.run.outcome.OutcomeCheck;
 import io.stretchc.recovery.run.resume.ChangedServers;
 import io.stretchc.recovery.run.resume.ObservedProgress;
@@ -186,8 +187,25 @@ final class ClusterApply implements ApplyTarget {
         watchRemovals();
         hosts.runPreflight(driver(), progress);
         checkCredentials(accounts, snapshot);
+        checkMovesCanBeCancelled(decision, snapshot);
         checked = new Checked(snapshot, decision, lostServers, resumesFromJournal);
         return Optional.empty();
+    }
+
+    /** A stage can be part of a promotion, which must not wait for one stream. */
+    private void checkMovesCanBeCancelled(Decision decision, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
+        if (isStage) {
+            return;
+        }
+        var preflight = new MovePreflight(cluster, snapshot);
+        StepId pauseAfter =
+                Optional.ofNullable(options.pauseAfter()).map(StepId::new).orElse(null);
+        Optional<String> refusal = decision instanceof Decision.Replace replacement
+                ? preflight.findRefusal(replacement.successor(), new Progress(), pauseAfter)
+                : preflight.findRefusal(plan, progress, pauseAfter);
+        if (refusal.isPresent()) {
+            throw ApplyFailure.refused(Reason.REQUIRED_SERVER_UNREACHABLE, "%s", refusal.get());
+        }
     }
 
     /** A request that is under way when the first server is recorded must not look like a loss, so this begins early. */

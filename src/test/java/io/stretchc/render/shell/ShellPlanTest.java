@@ -123,6 +123,8 @@ class ShellPlanTest {
 
         String script = Files.readString(writeScript(plan));
 
+        assertThat(script.substring(0, script.indexOf("\nif begin ")))
+                .contains("say 'Warning: this script stops at step `move-APP-moves`");
         assertThat(script.substring(script.indexOf("\n# move-APP-moves: "), script.indexOf("\n# await-APP-moves: ")))
                 .contains("fail 'On this version, only `stretchc apply` can move")
                 .doesNotContain("nats stream edit");

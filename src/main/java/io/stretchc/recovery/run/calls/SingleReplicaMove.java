@@ -116,12 +116,7 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
     private Reply apartFromHolder(String account, Requests requests) throws QueryFault {
         Optional<Cluster.Lease> lease = api.cluster().connectApartFrom(holder, account);
         if (lease.isEmpty()) {
-            return Reply.refused(Messages.format("""
-                    stream `%s` was not moved: no other server than `%s`, which has its only replica, accepts a connection
-
-                    If that server stalled, the move could not be cancelled, and would delete all messages.
-
-                    Pass the address of another server with `--server`, and run this command again.""", stream, holder.name()));
+            return Reply.refused(describeMissingConnection(stream, holder));
         }
         try (Cluster.Lease open = lease.get()) {
             Runnable end = UninterruptedWork.begin();
@@ -133,6 +128,15 @@ public record SingleReplicaMove(JetStreamApi api, StreamId stream, ServerState h
         } catch (InterruptedException e) {
             throw Threads.restoreInterrupt(QueryFault.lost("Interrupted before the move."));
         }
+    }
+
+    static String describeMissingConnection(StreamId stream, ServerState holder) {
+        return Messages.format("""
+                stream `%s` was not moved: no other server than `%s`, which has its only replica, accepts a connection
+
+                If that server stalled, the move could not be cancelled, and would delete all messages.
+
+                Pass the address of another server with `--server`, and run this command again.""", stream, holder.name());
     }
 
     private boolean hasKeptPlacement(ClusterQuery system) throws QueryFault {

@@ -7,11 +7,18 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ChangedTopology;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.run.calls.JetStreamApi.Response;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +78,33 @@ final class SingleReplicaMoveTest {
                     assertThat(reply.text()).contains("`emea_1`", "`--server`");
                 });
         assertThat(servers.requests).isEmpty();
+    }
+
+    @Test
+    void aRunIsRefusedBeforehandOnlyIfNoEarlierStepCanHelp() throws QueryFault {
+        PlannedScenario scenario = PlannedScenario.of("converge", "2.12.15");
+        Plan plan = scenario.plan();
+        ClusterSnapshot snapshot = ChangedTopology.cluster("2.12.15").snapshot();
+        Step move = plan.steps().stream()
+                .filter(step -> step.id().text().equals("move-APP-moves"))
+                .findFirst()
+                .orElseThrow();
+        var beforeMove = Progress.of(plan.steps().stream()
+                .takeWhile(step -> !step.equals(move))
+                .<Entry>map(step -> new Entry.Done(Instant.EPOCH, step.id(), 0, Entry.How.CALLED))
+                .toList());
+        var servers = new StalledHolder(CANCELLED);
+        var preflight = new MovePreflight(servers, snapshot);
+
+        assertThat(preflight.findRefusal(plan, beforeMove, null)).isEmpty();
+
+        servers.connectedId = SingleReplicaMove.findHolder(move.action(), snapshot, plan.version())
+                .orElseThrow()
+                .live()
+                .id();
+        assertThat(preflight.findRefusal(plan, beforeMove, null))
+                .hasValueSatisfying(refusal -> assertThat(refusal).contains("moves", "`--server`"));
+        assertThat(preflight.findRefusal(plan, new Progress(), null)).isEmpty();
     }
 
     private static SingleReplicaMove moveOn(StalledHolder servers, String placementTag) {
