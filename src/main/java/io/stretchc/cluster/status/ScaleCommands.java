@@ -69,7 +69,7 @@ public record ScaleCommands(ServerVersion version, StreamState stream) {
     }
 
     /** Never ends unless the stream and its consumers are seen with a current follower. */
-    private String awaitSecondReplicas() {
+    public String awaitSecondReplicas() {
         var checks = new ArrayList<String>();
         checks.add(check("STREAM.INFO", "{}", HAS_CURRENT_FOLLOWER));
         for (int offset = 0; offset <= stream.consumers().size(); offset += CONSUMERS_PER_PAGE) {

@@ -54,6 +54,30 @@ final class UnsafeMoveTest {
         });
     }
 
+    @Test
+    void anOwnerAddsASecondReplicaBeforeTheMoveIfTheStreamShouldHaveMore() {
+        ClusterFixture world = Tenants.healthy("2.12.15");
+        ClusterFixture.Stream own = new ClusterFixture.Stream("emea_1", "emea_2", "emea_3");
+        world.with("own", own); // gives the plan a step
+        ClusterFixture.Stream reduced = Tenants.add(world, "away", "emea_1");
+        for (ClusterFixture.Stream away : List.of(own, reduced)) {
+            away.placement = List.of("dc:2");
+            away.more = """
+                    ,"metadata":{"stretchc.former_tags":"dc:1","stretchc.given_tags":"dc:2",\
+                    "stretchc.former_replicas":"3","stretchc.given_replicas":"1"},"placement":{"tags":["dc:2"]}""";
+        }
+        reduced.more += ",\"num_replicas\":1";
+
+        Plan plan = Tenants.plan(world, new Scenario.Home());
+
+        assertThat(plan.accounts().get(0).tasks().get(0).commands())
+                .satisfiesExactly(
+                        grow -> assertThat(grow).contains("--replicas=2").doesNotContain("--tag"),
+                        await -> assertThat(await).startsWith("until "),
+                        move -> assertThat(move).contains("dc:1", "former_replicas=3", "given_replicas=2"),
+                        scale -> assertThat(scale).contains("--replicas=3"));
+    }
+
     private static Step moveIn(Plan plan) {
         return plan.steps().stream()
                 .filter(step -> step.id().text().equals("move-APP-moves"))

@@ -12,6 +12,7 @@ import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UnsafeMove;
+import io.stretchc.release.ScaleUp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -40,19 +41,22 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
                         && context.runningStandIns().isEmpty())) {
             return; // Its servers come back with the failback.
         }
-        if (!Tag.areEquivalent(tags, stream.tags())) {
-            if (UnsafeMove.isPossible(stream.replicas(), context.version())) {
-                findings.leaveToOwner(
-                        stream.id(),
-                        OwnerTask.State.MISPLACED,
-                        UnsafeMove.ONLY_BY_APPLY + " Create a new plan with the account's credentials.",
-                        List.of());
-                return;
+        boolean moves = !Tag.areEquivalent(tags, stream.tags());
+        if (!moves || !UnsafeMove.isPossible(stream.replicas(), context.version())) {
+            if (moves) {
+                commands.add(owner.move(tags));
             }
-            commands.add(owner.move(tags));
-        }
-        if (replicas != stream.replicas()) {
-            commands.addAll(owner.scale(replicas));
+            if (replicas != stream.replicas()) {
+                commands.addAll(owner.scale(replicas));
+            }
+        } else if (replicas > 1 && placements.forStream(stream).canHold(stream.tags(), ScaleUp.INTERIM_REPLICAS)) {
+            commands.addAll(owner.growAndMove(tags, replicas));
+        } else {
+            findings.leaveToOwner(
+                    stream.id(),
+                    OwnerTask.State.MISPLACED,
+                    UnsafeMove.ONLY_BY_APPLY + " Create a new plan with the account's credentials.",
+                    List.of());
         }
         if (!commands.isEmpty()) {
             findings.leaveToOwner(

@@ -3,6 +3,8 @@ package io.stretchc.recovery.plan.context;
 import io.stretchc.cluster.status.ScaleCommands;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.release.ScaleUp;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the commands with which the owner of an account scales or moves one of its streams. */
@@ -30,7 +32,23 @@ public record OwnerEdits(PlanningContext context, StreamAssessment stream) {
     }
 
     public String move(List<String> tags) {
-        return edit(tags.isEmpty() ? List.of("--tag=") : CliCommands.tagOptions(tags), tags, stream.replicas());
+        return move(tags, stream.replicas());
+    }
+
+    private String move(List<String> tags, int replicas) {
+        return edit(tags.isEmpty() ? List.of("--tag=") : CliCommands.tagOptions(tags), tags, replicas);
+    }
+
+    /** Returns the commands that give a stream its second replica, move it once that is current, and add the others. */
+    public List<String> growAndMove(List<String> tags, int replicas) {
+        var commands = new ArrayList<String>();
+        commands.add(setReplicas(ScaleUp.INTERIM_REPLICAS));
+        commands.add(new ScaleCommands(context.version(), stream.state()).awaitSecondReplicas());
+        commands.add(move(tags, ScaleUp.INTERIM_REPLICAS));
+        if (replicas > ScaleUp.INTERIM_REPLICAS) {
+            commands.add(edit(List.of("--replicas=" + replicas), tags, replicas));
+        }
+        return commands;
     }
 
     private String edit(List<String> options, List<String> newTags, int newReplicas) {
