@@ -132,6 +132,8 @@ public enum ServerFact {
     STEP_DOWN_NAMES_SUCCESSOR,
     /** The server reports a digest of its running configuration. */
     CONFIG_DIGEST,
+    /** A server answers RAFTZ in the system account. */
+    RAFT_GROUPS_REPORTED,
     /** A request in the system account makes a server reload its configuration. */
     RELOAD_BY_REQUEST,
     /** After a reload, new subscriptions still get imported messages from other servers. */

@@ -75,6 +75,7 @@ class ServerFactTest {
         REJECTED_MOVE_ALTERS_PLACEMENT 2.8.99 | 2.9.0 -- 2.10.99 | 2.11.0
         STEP_DOWN_NAMES_SUCCESSOR    2.10.99 | 2.11.0
         CONFIG_DIGEST                2.10.99 | 2.11.0
+        RAFT_GROUPS_REPORTED         2.10.25 | 2.10.26
         RELOAD_BY_REQUEST            2.9.99  | 2.10.0
         STREAM_IMPORTS_SURVIVE_RELOAD 2.9.16 | 2.9.17
         HEALTH_CHECK_BY_ACCOUNT      2.10.26 | 2.10.27

@@ -16,6 +16,7 @@ import io.stretchc.cluster.observe.probe.HealthProbe;
 import io.stretchc.cluster.observe.probe.MetaBacklog;
 import io.stretchc.cluster.observe.probe.Observer;
 import io.stretchc.cluster.observe.probe.RaftGroupProbe;
+import io.stretchc.cluster.observe.probe.RaftGroupProbe.Undercount;
 import io.stretchc.cluster.observe.probe.UnsettledGroups;
 import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Removals;
@@ -356,11 +357,10 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
-            throws QueryFault {
+    public Undercount countPeers(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
         return groups.isEmpty()
-                ? List.of()
-                : new RaftGroupProbe(systemConnection(), POLLING_TIMEOUTS).findUndercounted(groups, snapshot);
+                ? new Undercount(List.of(), List.of())
+                : new RaftGroupProbe(systemConnection(), POLLING_TIMEOUTS).countPeers(groups, snapshot);
     }
 
     @Override

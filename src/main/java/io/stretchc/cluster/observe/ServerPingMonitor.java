@@ -121,7 +121,7 @@ public final class ServerPingMonitor implements ClusterQuery {
 
     /**
      * Sends a request, and notices if the addressed server has stopped. "No responders" can also mean that its version
-     * lacks the endpoint (RAFTZ up to 2.9), so STATSZ, which all versions have, decides. A server that dies during a
+     * lacks the endpoint (RAFTZ before 2.10.26), so STATSZ, which all versions have, decides. A server that dies during a
      * request never replies; STATSZ reveals that too, as soon as its peers have noticed.
      */
     @Override

@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.observe.probe.RaftGroupProbe.Undercount;
 import io.stretchc.cluster.observe.probe.ServedProbe;
 import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Reading;
@@ -102,9 +103,8 @@ public interface Cluster {
     }
 
     /** Returns those of the groups that have a member which counts too few peers. */
-    default List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
-            throws QueryFault {
-        return List.of();
+    default Undercount countPeers(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
+        return new Undercount(List.of(), List.of());
     }
 
     /** Returns the deletions of consumers that were heard during this run, unless a client has created them again. */

@@ -4,6 +4,7 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.probe.RaftGroupProbe.Undercount;
 import io.stretchc.cluster.served.AssetId;
 import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.served.Logins;
@@ -11,6 +12,7 @@ import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerDeletion;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -96,6 +98,8 @@ public final class SimulatedCluster implements Cluster, Clock {
     UnaryOperator<ClusterSnapshot> enlargedGroups = UnaryOperator.identity();
 
     Function<ClusterSnapshot, List<ReplicaGroup>> undercountedGroups = snapshot -> List.of();
+
+    List<Gap> peerCountGaps = List.of();
 
     boolean reportsPeerCounts = true;
 
@@ -547,11 +551,10 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     @Override
-    public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
-            throws QueryFault {
+    public Undercount countPeers(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
         if (!reportsPeerCounts) {
             throw QueryFault.lost("A server did not report its Raft groups.");
         }
-        return undercountedGroups.apply(snapshot);
+        return new Undercount(undercountedGroups.apply(snapshot), peerCountGaps);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,6 +54,25 @@ final class UnansweredProbesTest {
         assertThatThrownBy(run::runToEnd)
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("no answer shows whether all replicas count their peers");
+    }
+
+    @Test
+    void aMissingPermissionGivesOneWarning() throws Exception {
+        SimulatedRun run = StuckClusters.runAwaitingFoo();
+        run.cluster().peerCountGaps = List.of(Gap.ofDeniedRaftGroups("RAFTZ"));
+
+        run.runToEnd();
+
+        assertThat(run.printedLines).filteredOn(line -> line.contains("RAFTZ")).hasSize(1);
+        assertThat(run.violations()).isEmpty();
+    }
+
+    @Test
+    void anUnreportedPeerCountEndsNoWait() throws Exception {
+        SimulatedRun run = StuckClusters.runAwaitingFoo();
+        run.cluster().peerCountGaps = List.of(Gap.ofUnreportedRaftGroups(new ServerName("us_1")));
+
+        assertThatThrownBy(run::runToEnd).hasMessageContaining("no answer shows whether all replicas count");
     }
 
     private static ClusterSnapshot withoutAnswer(ClusterSnapshot snapshot) {

@@ -271,7 +271,7 @@ public record JetStreamReader(
 
     /**
      * Requests RAFTZ for the meta group if it has no reachable leader (followers name a dead one for some seconds), or
-     * may have entries that are not in a Raft snapshot yet. Returns a missing node otherwise, and up to 2.9, which lack
+     * may have entries that are not in a Raft snapshot yet. Returns a missing node otherwise, and on versions that lack
      * RAFTZ.
      */
     private JsonNode readMetaRaftGroup(ServerState server, JsonNode meta, List<ServerName> responding, Instant deadline)

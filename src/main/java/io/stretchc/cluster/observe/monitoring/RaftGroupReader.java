@@ -1,6 +1,7 @@
 package io.stretchc.cluster.observe.monitoring;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
@@ -9,6 +10,7 @@ import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +19,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Asks servers about their Raft groups, from any thread, and keeps a {@link Gap} for each missing answer. A version without
- * the endpoint owes none.
+ * the endpoint is not asked.
  */
 public final class RaftGroupReader {
     private final ClusterQuery system;
@@ -31,13 +33,14 @@ public final class RaftGroupReader {
 
     /** Returns the data of the response; a missing node if there is none. */
     public JsonNode read(ServerState server, String endpoint, ObjectNode options) throws QueryFault {
+        if (endpoint.equals("RAFTZ") && !ServerFact.RAFT_GROUPS_REPORTED.isTrueFor(server.version())) {
+            return MissingNode.getInstance();
+        }
         Reply reply = ServerReplyParser.request(system, server, endpoint, JsonText.toLine(options), timeout);
         JsonNode data = reply.tree().path("data");
-        boolean lacksEndpoint =
-                reply instanceof Reply.NobodyThere && !system.gone(server.live().id());
         if (reply instanceof Reply.Denied) {
             gaps.add(Gap.ofDeniedRaftGroups(endpoint));
-        } else if (!data.isObject() && !lacksEndpoint) {
+        } else if (!data.isObject()) {
             gaps.add(Gap.ofUnreportedRaftGroups(server.name()));
         }
         return data;

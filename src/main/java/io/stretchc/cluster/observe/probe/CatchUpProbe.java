@@ -268,7 +268,7 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
             }
             return;
         }
-        // Servers before 2.10.18 report no positions for the meta group, only which members are current.
+        // Servers before 2.10.26 report no positions for the meta group, only which members are current.
         JsonNode meta = request(leader, "JSZ", "{}").tree().path("data").path("meta_cluster");
         List<Member> members = RaftGroupParser.parseMembers(
                 meta, leader.name(), meta.path("cluster_size").asInt());

@@ -13,7 +13,7 @@ public final class MetaBacklog {
     private MetaBacklog() {}
 
     /**
-     * Returns the number of committed entries that are not applied yet; 0 before 2.10.18, which does not report it, and
+     * Returns the number of committed entries that are not applied yet; 0 before 2.10.26, which does not report it, and
      * without the permission to ask. Fails if the server does not answer.
      */
     public static long read(ClusterQuery system, ServerState server, Duration timeout) throws QueryFault {

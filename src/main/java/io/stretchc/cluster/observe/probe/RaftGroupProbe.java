@@ -80,13 +80,6 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
         return snapshot.with(snapshot.servers(), snapshot.meta(), streams).withFurtherGaps(reader.gaps());
     }
 
-    /** Returns those of the groups that have a member which counts too few peers, and fails if that is unknown. */
-    public List<ReplicaGroup> findUndercounted(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
-        Undercount undercount = countPeers(groups, snapshot);
-        RaftGroupReader.requireAnswers(undercount.gaps());
-        return undercount.groups();
-    }
-
     /** Asks every running member of the groups. */
     public Undercount countPeers(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
         var reader = new RaftGroupReader(system, timeouts.request());

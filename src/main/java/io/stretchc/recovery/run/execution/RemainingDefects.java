@@ -1,9 +1,9 @@
 package io.stretchc.recovery.run.execution;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.repair.Probes.NoAnswerException;
 import io.stretchc.recovery.repair.Symptom;
 import io.stretchc.recovery.repair.defects.LastingSymptoms;
 import io.stretchc.recovery.run.session.ApplySession;
@@ -21,12 +21,12 @@ final class RemainingDefects {
     List<String> findViolations(ClusterSnapshot snapshot) {
         try {
             List<ReplicaGroup> undercounted =
-                    session.setup.cluster().findUndercountedGroups(ReplicaGroup.findGrown(snapshot), snapshot);
+                    session.probes.findUndercountedGroups(ReplicaGroup.findGrown(snapshot), snapshot);
             return symptoms.update(snapshot, undercounted).stream()
                     .filter(symptom -> !session.plan().streamsLeftToOwners().containsKey(symptom.stream()))
                     .map(RemainingDefects::describe)
                     .toList();
-        } catch (QueryFault e) {
+        } catch (NoAnswerException e) {
             return List.of(
                     "It is unknown whether all replicas count their peers. " + Messages.toOneLine(e.getMessage()));
         }

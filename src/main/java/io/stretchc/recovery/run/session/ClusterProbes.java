@@ -4,9 +4,11 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamList;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.monitoring.RaftGroupReader;
+import io.stretchc.cluster.observe.probe.RaftGroupProbe.Undercount;
 import io.stretchc.cluster.served.ClientDeletion;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -43,6 +45,7 @@ final class ClusterProbes implements Probes {
     /** The threads of the listings update it. */
     private final Set<StreamId> streamsWithUnreachableConsumers = ConcurrentHashMap.newKeySet();
 
+    private boolean hasWarnedOfDenial;
     private @Nullable ElapsedTimer sinceDeletionsSampled;
     private Map<StreamId, List<ClientDeletion>> sampledDeletions = Map.of();
     private Map<StreamId, List<ClientDeletion>> appliedDeletions = Map.of();
@@ -81,7 +84,7 @@ final class ClusterProbes implements Probes {
     public ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws NoAnswerException {
         return ask(() -> {
             ClusterSnapshot probed = session.setup.cluster().withEnlargedGroups(snapshot);
-            RaftGroupReader.requireAnswers(probed.gaps());
+            requireAnswers(probed.gaps());
             return probed;
         });
     }
@@ -89,7 +92,22 @@ final class ClusterProbes implements Probes {
     @Override
     public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
             throws NoAnswerException {
-        return ask(() -> session.setup.cluster().findUndercountedGroups(groups, snapshot));
+        return ask(() -> {
+            Undercount undercount = session.setup.cluster().countPeers(groups, snapshot);
+            requireAnswers(undercount.gaps());
+            return undercount.groups();
+        });
+    }
+
+    /** Asking again cannot make up for a missing permission, so that gives one warning. */
+    private void requireAnswers(List<Gap> gaps) throws QueryFault {
+        Optional<Gap> denied = gaps.stream().filter(Gap::isDeniedRaftGroups).findFirst();
+        if (denied.isPresent() && !hasWarnedOfDenial) {
+            hasWarnedOfDenial = true;
+            session.say("  Warning: this run does not check whether all replicas count their peers, because "
+                    + denied.get().reason() + ". Allow that, then run `stretchc verify`.");
+        }
+        RaftGroupReader.requireAnswers(gaps);
     }
 
     @Override

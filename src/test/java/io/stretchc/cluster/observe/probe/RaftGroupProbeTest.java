@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class RaftGroupProbeTest {
     private static final String GROUP = "S-R1F-foo";
 
-    private final ClusterSnapshot snapshot = withGrownGroup();
+    private final ClusterSnapshot snapshot = withGrownGroup("2.12.15");
     private final List<ReplicaGroup> groups = ReplicaGroup.findGrown(snapshot);
 
     private record Servers(Reply toRaftz, Reply toOthers, boolean haveStopped) implements ClusterQuery {
@@ -67,6 +67,7 @@ final class RaftGroupProbeTest {
                 named("a timeout", new Servers(new Reply.TimedOut())),
                 named("a lost connection", new Servers(new Reply.Lost())),
                 named("an error", new Servers(new Reply.Answer("{\"error\":{\"code\":500}}"))),
+                named("no responders", new Servers(nobody)),
                 named("a server that has just stopped", new Servers(nobody, nobody, /* haveStopped= */ true)));
     }
 
@@ -79,8 +80,6 @@ final class RaftGroupProbeTest {
         assertThat(HealthChecks.findMissingReply(ClusterFixture.TOPOLOGY, probed))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("did not report its Raft groups"));
         assertThat(servers.probe().countPeers(groups, snapshot).gaps()).hasSize(3);
-        assertThatThrownBy(() -> servers.probe().findUndercounted(groups, snapshot))
-                .isInstanceOf(QueryFault.class);
         assertThatThrownBy(() -> MetaBacklog.read(servers, snapshot.servers().get(0), Duration.ZERO))
                 .isInstanceOf(QueryFault.class);
     }
@@ -99,15 +98,17 @@ final class RaftGroupProbeTest {
 
         assertThat(finding.verdict()).isEqualTo(checkStalePeers(snapshot).verdict());
         assertThat(finding.notChecked()).singleElement().asString().contains("$SYS.REQ.SERVER.*.RAFTZ");
-        assertThat(probe.findUndercounted(groups, snapshot)).isEmpty();
+        assertThat(probe.countPeers(groups, snapshot).groups()).isEmpty();
     }
 
     @Test
     void aVersionWithoutTheEndpointOwesNoAnswer() throws QueryFault {
-        RaftGroupProbe probe = new Servers(new Reply.NobodyThere()).probe();
+        RaftGroupProbe probe = new Servers(new Reply.TimedOut()).probe();
+        ClusterSnapshot older = withGrownGroup("2.10.25");
 
-        assertThat(probe.probe(snapshot).gaps()).isEqualTo(snapshot.gaps());
-        assertThat(probe.findUndercounted(groups, snapshot)).isEmpty();
+        assertThat(probe.probe(older).gaps()).isEqualTo(older.gaps());
+        assertThat(probe.countPeers(ReplicaGroup.findGrown(older), older).gaps())
+                .isEmpty();
     }
 
     @Test
@@ -119,15 +120,24 @@ final class RaftGroupProbeTest {
                 snapshot.meta(),
                 snapshot.streams());
 
-        assertThat(new Servers(new Reply.TimedOut()).probe().findUndercounted(groups, withoutMembers))
+        assertThat(new Servers(new Reply.TimedOut())
+                        .probe()
+                        .countPeers(groups, withoutMembers)
+                        .gaps())
                 .isEmpty();
     }
 
     @Test
     void anAnswerDecides() throws QueryFault {
-        assertThat(new Servers(reportSize(2)).probe().findUndercounted(groups, snapshot))
+        assertThat(new Servers(reportSize(2))
+                        .probe()
+                        .countPeers(groups, snapshot)
+                        .groups())
                 .hasSize(1);
-        assertThat(new Servers(reportSize(3)).probe().findUndercounted(groups, snapshot))
+        assertThat(new Servers(reportSize(3))
+                        .probe()
+                        .countPeers(groups, snapshot)
+                        .groups())
                 .isEmpty();
     }
 
@@ -135,8 +145,8 @@ final class RaftGroupProbeTest {
         return new Reply.Answer("{\"data\":{\"APP\":{\"%s\":{\"size\":%s}}}}".formatted(GROUP, size));
     }
 
-    private static ClusterSnapshot withGrownGroup() {
-        ClusterFixture world = Tenants.healthy("2.12.15");
+    private static ClusterSnapshot withGrownGroup(String version) {
+        ClusterFixture world = Tenants.healthy(version);
         world.stream("foo").raftGroup = GROUP;
         return world.snapshot();
     }
