@@ -66,11 +66,11 @@ public final class ClusterLock implements AutoCloseable {
                     .put("since", since));
         }
 
-        /** Parses a reply. Older versions of stretchc reply with a plain description. */
         private static Holder parse(String answer) {
             JsonNode tree = JsonText.parseOrMissing(answer);
             return new Holder(
-                    tree.path("holder").asText(answer), tree.path("since").asLong());
+                    tree.path("holder").asText("an unknown process"),
+                    tree.path("since").asLong());
         }
     }
 

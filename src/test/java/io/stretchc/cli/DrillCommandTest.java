@@ -37,12 +37,13 @@ class DrillCommandTest {
         assertThat(run.err()).contains("`mars`", "`emea`", "`us`");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--count", "--nights"})
-    void bothNamesSetTheNumberOfRandomDrills(String option) {
-        assertThat(Invocation.of("drill", "random", "missing.yaml", option, "0").exit())
+    @Test
+    void theNumberOfRandomDrillsMustBePositive() {
+        assertThat(Invocation.of("drill", "random", "missing.yaml", "--count", "0")
+                        .exit())
                 .isEqualTo(ExitCode.USAGE.number());
-        assertThat(Invocation.of("drill", "random", "missing.yaml", option, "2").exit())
+        assertThat(Invocation.of("drill", "random", "missing.yaml", "--count", "2")
+                        .exit())
                 .isEqualTo(ExitCode.INVALID.number());
     }
 }

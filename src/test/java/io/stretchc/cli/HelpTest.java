@@ -92,12 +92,12 @@ class HelpTest {
     }
 
     @Test
-    void theCompletionHasHiddenCommandsAndFormerOptionNames() {
+    void theCompletionHasHiddenCommands() {
         String script = Invocation.of("generate-completion").out();
         String planFunction =
                 script.split("function _picocli_stretchc_plan\\(\\)", 2)[1].split("\n}", 2)[0];
 
-        assertThat(planFunction).contains(SCENARIO_NAMES).contains("'--away'", "'--stop'", "'--release'");
+        assertThat(planFunction).contains(SCENARIO_NAMES);
         assertThat(SCENARIO_NAMES).allMatch(name -> script.contains("function _picocli_stretchc_plan_" + name + "()"));
     }
 

@@ -22,8 +22,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the former names of the options of {@code plan}, and what {@code -o} does to a plan that has a journal. */
 class PlanCommandTest {
@@ -43,19 +41,9 @@ class PlanCommandTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"--stop, --drain, us_1", "--release, --upgrade-to, 2.11.17", "--away, --unavailable, us"})
-    void aFormerOptionNameWorksButIsHidden(String former, String current, String value) {
-        Invocation expected = plan(current, value);
-
-        assertThat(expected.exit()).isIn(0, 4);
-        assertThat(plan(former, value)).isEqualTo(expected);
-        assertThat(Invocation.of("plan", "--help").out()).contains(current).doesNotContain(former);
-    }
-
     @Test
-    void aFormerOptionNameExcludesTheOtherGoals() {
-        assertThat(plan("--stop", "us_1", "--upgrade-to", "2.11.17").exit()).isEqualTo(2);
+    void twoGoalsExcludeEachOther() {
+        assertThat(plan("--drain", "us_1", "--upgrade-to", "2.11.17").exit()).isEqualTo(2);
     }
 
     @Test

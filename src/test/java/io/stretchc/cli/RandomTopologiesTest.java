@@ -52,9 +52,9 @@ class RandomTopologiesTest {
             ok-to-stop SERVER @t.yaml --snapshot @healthy.json
             plan @t.yaml --snapshot @healthy.json
             plan @other.yaml --snapshot @healthy.json
-            plan --stop SERVER @t.yaml --snapshot @healthy.json
-            plan --release 2.15.4 @t.yaml --snapshot @healthy.json
-            plan --away SITE @t.yaml --snapshot @lost.json
+            plan --drain SERVER @t.yaml --snapshot @healthy.json
+            plan --upgrade-to 2.15.4 @t.yaml --snapshot @healthy.json
+            plan --unavailable SITE @t.yaml --snapshot @lost.json
             plan --lost SITE @t.yaml --snapshot @lost.json -o @plan.yaml
             show @plan.yaml --format shell
             show @plan.yaml --format html

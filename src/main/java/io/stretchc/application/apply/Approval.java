@@ -156,7 +156,6 @@ public record Approval(
         return Consent.Copies.MADE_BY_OPERATOR;
     }
 
-    /** The id is accepted too, because earlier versions asked for it. */
     private void askApproval() throws ApplyFailure {
         if (!canAsk()) {
             throw missingApproval();
@@ -169,7 +168,7 @@ public record Approval(
         String answer = console.ask(
                 Messages.format("Apply plan %s to cluster `%s`? Type `yes` to approve.", shortId(), plan.cluster()),
                 "Answer");
-        if (!answer.equals("yes") && !matchesPlanId(answer)) {
+        if (!answer.equals("yes")) {
             throw cancelled("yes");
         }
     }

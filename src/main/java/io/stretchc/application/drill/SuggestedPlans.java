@@ -5,11 +5,9 @@ import io.stretchc.recovery.plan.context.SuggestedCommands;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Chooses among the {@code plan} command lines that stretchc suggests.
@@ -24,10 +22,6 @@ record SuggestedPlans(String topologyPath, boolean permanentLoss) {
     /** Matches a {@code plan} command line in backticks or on a line of its own. */
     private static final Pattern SUGGESTED_PLAN =
             Pattern.compile("(?:`|^)(" + SuggestedCommands.PLAN_COMMAND + "[^`]+)");
-
-    /** The documented name of each option that also has an older one, so that equal plans have equal arguments. */
-    private static final Map<String, String> DOCUMENTED_NAMES =
-            Map.of("--away", "--unavailable", "--stop", "--drain", "--release", "--upgrade-to");
 
     private static final Set<String> SELECTING_OPTIONS =
             Set.of("--lost", "--unavailable", "--drain", "--upgrade-to", "--site", "--rebuild", "--rejoin");
@@ -61,11 +55,9 @@ record SuggestedPlans(String topologyPath, boolean permanentLoss) {
      * options for the connection and the output.
      */
     private List<String> planArguments(String command) {
-        List<String> words = Stream.of(command.substring(SuggestedCommands.PLAN_COMMAND.length())
-                        .strip()
-                        .split(" +", -1))
-                .map(word -> DOCUMENTED_NAMES.getOrDefault(word, word))
-                .toList();
+        List<String> words = List.of(command.substring(SuggestedCommands.PLAN_COMMAND.length())
+                .strip()
+                .split(" +", -1));
         var arguments = new ArrayList<>(
                 words.stream().takeWhile(word -> !word.equals(topologyPath)).toList());
         Iterator<String> rest = words.listIterator(arguments.size());

@@ -64,12 +64,6 @@ final class DrillRandomCommand extends AbstractCommand {
     @Mixin
     private final DrillLabOptions labOptions = new DrillLabOptions();
 
-    /** Accepts the former name of {@code --count}. */
-    @Option(names = "--nights", paramLabel = "N", hidden = true)
-    void setDrillCount(int count) {
-        drillCount = count;
-    }
-
     @Override
     protected ExitCode run(Console console) throws LocalServerException {
         OptionChecks.requireInRange("--count", drillCount, 1, 10_000);

@@ -153,20 +153,8 @@ public final class PlanCommand extends AbstractCommand {
     @Mixin
     private final PlanOptions options = new PlanOptions();
 
-    // The former names of three options. picocli hides only entire options, so these cannot be second names.
-
-    @Option(names = "--away", paramLabel = "NAMES", hidden = true)
-    private List<String> away = List.of();
-
-    @Option(names = "--stop", paramLabel = "NAMES", hidden = true)
-    private List<String> toStop = List.of();
-
-    @Option(names = "--release", paramLabel = "VERSION", converter = VersionConverter.class, hidden = true)
-    private @Nullable ServerVersion release;
-
     @Override
     protected ExitCode run(Console console) throws CredentialsException {
-        mergeFormerOptions();
         List<PlanCreator.Goal> overridingGoals = overrides.goals(console, oldTopology);
         checkUsage(overridingGoals.size());
         String topologyArgument = arguments.isEmpty() ? null : arguments.get(0);
@@ -227,17 +215,6 @@ public final class PlanCommand extends AbstractCommand {
             return Restarts.HOSTS;
         }
         return restart ? Restarts.ALL : Restarts.AS_NEEDED;
-    }
-
-    private void mergeFormerOptions() {
-        unavailable = Stream.concat(unavailable.stream(), away.stream()).toList();
-        toDrain = Stream.concat(toDrain.stream(), toStop.stream()).toList();
-        if (release != null) {
-            if (upgradeVersion != null) {
-                throw new UsageException("--release is the former name of --upgrade-to. Use only --upgrade-to.");
-            }
-            upgradeVersion = release;
-        }
     }
 
     private void checkUsage(int overridingGoals) {

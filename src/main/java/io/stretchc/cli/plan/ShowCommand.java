@@ -62,10 +62,6 @@ public final class ShowCommand extends AbstractCommand {
             description = "Show the progress of each step from this journal of `apply` (text, markdown and html).")
     private @Nullable String journalFile;
 
-    /** Lists the steps with similar ones grouped. It dates from when the default was to show all details. */
-    @Option(names = "--summary", hidden = true)
-    private boolean summary;
-
     /** The constants are spelled as the user types them. */
     public enum Format {
         text,
@@ -80,8 +76,8 @@ public final class ShowCommand extends AbstractCommand {
         if (journalFile != null && (format == Format.json || format == Format.shell)) {
             throw new UsageException("--journal requires the format text, markdown or html.");
         }
-        if ((steps || details || summary) && format != Format.text) {
-            throw new UsageException("--steps, --details and --summary require the format text.");
+        if ((steps || details) && format != Format.text) {
+            throw new UsageException("--steps and --details require the format text.");
         }
         Optional<MirroredPlanCodec.Saved> mirrored = PlanFile.findMirrored(planFile, console);
         if (mirrored.isPresent()) {
@@ -122,9 +118,6 @@ public final class ShowCommand extends AbstractCommand {
     private TextPlan.StepDetail stepDetail() {
         if (details) {
             return TextPlan.StepDetail.FULL;
-        }
-        if (summary) {
-            return TextPlan.StepDetail.GROUPS;
         }
         return steps || journalFile != null ? TextPlan.StepDetail.TITLES : TextPlan.StepDetail.COUNT;
     }

@@ -104,12 +104,6 @@ public final class OkToStopCommand extends AbstractCommand {
     @Mixin
     private final ClusterSourceOptions source = new ClusterSourceOptions();
 
-    /** Accepts the former name of {@code --checks}. */
-    @Option(names = "--looks", paramLabel = "N", hidden = true)
-    void setLooks(int count) {
-        observations = count;
-    }
-
     @Override
     protected ExitCode run(Console given) throws QueryFault, CredentialsException {
         OptionChecks.requireAtLeast("--checks", observations, 1);

@@ -92,16 +92,15 @@ class SuggestedPlansTest {
 
     @ParameterizedTest
     @CsvSource({
-        "stretchc plan --away us t.yaml -o plan.yaml, --unavailable us",
         "stretchc plan --unavailable us t.yaml, --unavailable us",
         "stretchc plan t.yaml --unavailable us -o plan.yaml --lab x, --unavailable us",
-        "stretchc plan t.yaml --lab x --stop us, --drain us",
-        "stretchc plan --release 2.15.1 t.yaml, --upgrade-to 2.15.1",
+        "stretchc plan t.yaml --lab x --drain us, --drain us",
+        "stretchc plan --upgrade-to 2.15.1 t.yaml, --upgrade-to 2.15.1",
         "stretchc plan restore --site us t.yaml --same-names, restore --site us --same-names",
         "stretchc plan t.yaml --same-names --rebuild us, --same-names --rebuild us",
         "stretchc plan t.yaml -o plan.yaml, ''"
     })
-    void argumentsAreFoundInAnyPositionAndUnderEitherName(String command, String arguments) {
+    void argumentsAreFoundInAnyPosition(String command, String arguments) {
         var plans = new SuggestedPlans("t.yaml", /* permanentLoss= */ false);
 
         for (String details : List.of("  Run `" + command + "` first.", "  Run:\n\n    " + command)) {
