@@ -11,6 +11,9 @@ public interface ApplicablePlan {
 
     boolean isEmpty();
 
+    /** Refuses a plan whose format lacks what the checks of a run need. */
+    default void checkFormat() throws ApplyFailure {}
+
     Approvable approvable();
 
     /** Finds the topology of the plan, and prepares the connections. */
@@ -25,6 +28,18 @@ public interface ApplicablePlan {
         @Override
         public boolean isEmpty() {
             return plan.isEmpty();
+        }
+
+        @Override
+        public void checkFormat() throws ApplyFailure {
+            if (plan.limits() == null) {
+                throw ApplyFailure.refused(ApplyFailure.Reason.PLAN_STALE, """
+                        cannot apply a plan of format 1 or 2
+
+                        It does not record the limits of its approval, or all the data that it puts at risk. No changes
+                        were made. Create a new plan with `stretchc plan`, which also continues a partly applied one. For a
+                        failover, add `--lost SITE`.""");
+            }
         }
 
         @Override

@@ -69,6 +69,7 @@ public final class ApplyRun {
 
     public ExitCode run(FollowUp followUp) throws QueryFault, CredentialsException, RecorderFault {
         try {
+            plan.checkFormat();
             if (plan.isEmpty()) {
                 approvalOf(plan.approvable(), new Progress()).checkId();
                 console.say("Nothing to do: the plan has no steps. The cluster was not contacted.");

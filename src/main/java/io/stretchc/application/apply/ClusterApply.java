@@ -100,9 +100,7 @@ final class ClusterApply implements ApplyTarget {
         this.comparison = saved.comparison();
         this.planId = saved.id();
         this.isStage = saved.isStage();
-        this.approved = options.exact() && saved.plan().limits() != null
-                ? saved.plan().withLimits(ApprovalLimits.EXACT)
-                : saved.plan();
+        this.approved = options.exact() ? saved.plan().withLimits(ApprovalLimits.EXACT) : saved.plan();
         this.backups = new ApplyBackups(saved.plan(), options.backups());
         this.plan = SuccessorJournal.findCurrentPlan(approved, progress);
         this.lastPlan = plan;

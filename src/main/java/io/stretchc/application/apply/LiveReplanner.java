@@ -40,15 +40,13 @@ record LiveReplanner(Console console, Plan approved, LiveTopology topology, Appl
     /** A successor can meet accounts in which the approved plan had nothing to do. */
     private SortedSet<String> findAccountsWithoutCredentials(ClusterSnapshot snapshot) throws QueryFault {
         var accounts = new TreeSet<>(approved.accountsWithoutCredentials());
-        if (approved.limits() != null) {
-            LiveAccounts live = cluster.accounts();
-            SortedSet<String> required = RequiredCredentials.accounts(approved.steps());
-            snapshot.streams().stream()
-                    .map(StreamState::account)
-                    .distinct()
-                    .filter(account -> !required.contains(account) && !live.hasCredentials(account))
-                    .forEach(accounts::add);
-        }
+        LiveAccounts live = cluster.accounts();
+        SortedSet<String> required = RequiredCredentials.accounts(approved.steps());
+        snapshot.streams().stream()
+                .map(StreamState::account)
+                .distinct()
+                .filter(account -> !required.contains(account) && !live.hasCredentials(account))
+                .forEach(accounts::add);
         return accounts;
     }
 

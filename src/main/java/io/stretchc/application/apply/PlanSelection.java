@@ -9,7 +9,6 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
-import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -53,10 +52,8 @@ record PlanSelection(
         if (!changes.isEmpty()) {
             throw ApplyFailure.stale(Reason.STREAM_SETTINGS_CHANGED, changes);
         }
-        if (plan.limits() != null) {
-            Risks effects = Risks.ofMessageEffects(forecast.findEffects(plan, pending));
-            refuseIfChanged(approval.findExcesses(effects, pending, input.snapshot()));
-        }
+        Risks effects = Risks.ofMessageEffects(forecast.findEffects(plan, pending));
+        refuseIfChanged(approval.findExcesses(effects, pending, input.snapshot()));
     }
 
     /**
@@ -119,9 +116,7 @@ record PlanSelection(
             checkDataAtRisk(present);
             return new Decision.Apply();
         }
-        ApprovalLimits limits = plan.limits();
-        if (limits != null
-                && limits.maxSuccessors() > 0
+        if (plan.requireLimits().maxSuccessors() > 0
                 && differences.stream().noneMatch(PlanDifferences.Difference::changesGoal)) {
             SuccessorPlanner.Result result =
                     new SuccessorPlanner(plan, topology.topology()).plan(plan, progress, input);

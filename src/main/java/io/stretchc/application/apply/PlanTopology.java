@@ -72,7 +72,6 @@ public final class PlanTopology {
 
                     Pass its path with `--topology`.""", source.file());
         }
-        String expectedHash = expectedHash(reader);
         String lastCluster = cluster;
         for (Path file : candidates) {
             Candidate<T> candidate = reader.read(file).orElse(null);
@@ -80,9 +79,7 @@ public final class PlanTopology {
                 continue;
             }
             lastCluster = candidate.cluster();
-            boolean matches = expectedHash.isEmpty()
-                    ? candidate.cluster().equals(cluster)
-                    : candidate.hash().equals(expectedHash);
+            boolean matches = candidate.hash().equals(source.hash());
             LOG.debug("Topology {} {} the plan", file, matches ? "matches" : "does not match");
             if (matches) {
                 foundFile = file;
@@ -104,18 +101,6 @@ public final class PlanTopology {
                     the plan is stale: the topology `%s` has changed since it was created
 
                     Pass the original topology with `--topology`, or create a new plan.%s""", candidates.get(0), replanCommand.apply(candidates.get(0)));
-    }
-
-    /**
-     * Returns the hash of the topology that the plan was created from. Plans of format 1 have none, so this is empty
-     * until a copy is saved beside the plan. The cluster name decides then, which is safe because a plan that has not
-     * begun is created again and compared.
-     */
-    private <T> String expectedHash(Reader<T> reader) throws CredentialsException {
-        if (!source.hash().isEmpty() || !hasBegun.getAsBoolean() || !Files.isRegularFile(savedCopy())) {
-            return source.hash();
-        }
-        return reader.read(savedCopy()).map(Candidate::hash).orElse("");
     }
 
     /** The file in which the topology was found. */

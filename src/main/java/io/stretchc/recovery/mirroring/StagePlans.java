@@ -5,6 +5,7 @@ import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
@@ -85,7 +86,7 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
                         null,
                         List.of(),
                         steps)
-                .withLimits(null);
+                .withLimits(ApprovalLimits.OF_STAGE);
     }
 
     private static Duration timeoutIn(Stage stage) {

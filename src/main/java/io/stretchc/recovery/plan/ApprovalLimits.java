@@ -27,6 +27,9 @@ public record ApprovalLimits(
     /** The limits of {@code apply --exact}: only the listed steps, with only the listed risks, and no repair. */
     public static final ApprovalLimits EXACT = new ApprovalLimits(0, List.of());
 
+    /** The limits of the steps into which a stage of mirrored clusters turns its changes. They are never saved. */
+    public static final ApprovalLimits OF_STAGE = new ApprovalLimits(0, List.of(Allowance.RISKS_OF_STAGE));
+
     private static final int MAX_SUCCESSORS = 10;
 
     /** Something that {@code apply} may do although the plan cannot list it. */
@@ -57,7 +60,11 @@ public record ApprovalLimits(
         /** Undeclared interest streams may get new replicas, although those can lack messages at first. */
         @JsonProperty("replicate_interest_streams")
         REPLICATE_INTEREST_STREAMS("A new replica of an interest stream can discard unconsumed messages. That risk"
-                + " includes undeclared streams that this plan does not list, such as those created meanwhile.");
+                + " includes undeclared streams that this plan does not list, such as those created meanwhile."),
+
+        /** The steps belong to a stage of mirrored clusters, whose own check covers their messages and consumers. */
+        @JsonProperty("risks_of_stage")
+        RISKS_OF_STAGE("The approval of the stage covers what these steps do to messages and consumers.");
 
         private final String description;
 

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param pointOfNoReturn the first irreversible step; null if there is none
  * @param warnings what the operator must know before approving the plan
  * @param accounts the accounts that have a name, lack credentials or have tasks for their owners, ordered by id
- * @param limits what the approval covers besides the steps; null if it covers only them, as in formats 1 and 2
+ * @param limits what the approval covers besides the steps; null in formats 1 and 2, which can only be shown
  */
 public record Plan(
         @JsonProperty("scenario") Scenario scenario,
@@ -149,7 +149,14 @@ public record Plan(
                 List.of());
     }
 
-    /** Returns this plan with other limits; with null, its approval covers only its steps. */
+    /** Returns the limits of a plan that can be applied. */
+    public ApprovalLimits requireLimits() {
+        if (limits == null) {
+            throw new IllegalStateException("A plan of format 1 or 2 cannot be applied. Create a new one.");
+        }
+        return limits;
+    }
+
     public Plan withLimits(@Nullable ApprovalLimits other) {
         return new Plan(
                 scenario,
@@ -384,17 +391,5 @@ public record Plan(
         public Source(String file, String hash) {
             this(file, hash, List.of());
         }
-    }
-
-    /** @deprecated Use {@link #isPointOfNoReturn}. */
-    @Deprecated
-    public boolean turnsAt(Step step) {
-        return isPointOfNoReturn(step);
-    }
-
-    /** @deprecated Use {@link #sitesToAttest}. */
-    @Deprecated
-    public List<SiteName> attested() {
-        return sitesToAttest();
     }
 }

@@ -97,10 +97,6 @@ public final class RecordedValues {
     }
 
     private static boolean isCoveredBy(EditStream approved, StreamSettingChange change) {
-        if (approved.settingChanges().isEmpty()) {
-            // Plans of older stretchc versions record only the names of the fields.
-            return approved.settings().contains(change.field());
-        }
         return approved.settingChanges().stream()
                 .anyMatch(other -> other.setting().equals(change.setting()));
     }

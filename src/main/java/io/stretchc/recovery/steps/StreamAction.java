@@ -246,8 +246,8 @@ public sealed interface StreamAction extends Action
      * covers these settings, so the step is never skipped, and its call checks them in the response.
      *
      * @param settings the fields of the JetStream API that change, such as {@code max_age}
-     * @param settingChanges the old and new value of each setting; the old value is a precondition. Plans of older stretchc
-     *     versions record none, and their step takes the new values from the topology
+     * @param settingChanges the old and new value of each setting; the old value is a precondition. It is empty in some
+     *     plans of formats 1 and 2
      */
     @JsonTypeName("edit_stream")
     record EditStream(
@@ -257,11 +257,6 @@ public sealed interface StreamAction extends Action
             @JsonProperty("changes") @Stored(optional = true)
             List<StreamSettingChange> settingChanges)
             implements StreamAction {
-        /** Creates the action without recorded values, as plans of older stretchc versions contain it. */
-        public EditStream(StreamId stream, List<String> settings) {
-            this(stream, settings, List.of());
-        }
-
         /** Creates the action that makes the given changes. */
         public static EditStream of(StreamId stream, List<StreamSettingChange> changes) {
             List<String> fields = changes.stream()

@@ -36,7 +36,7 @@ class NackCheckTest {
 
     @Test
     void anEditConflictsWithAResourceEvenIfItRecordsNoValues() {
-        var edit = new StreamAction.EditStream(new StreamId("APP", "ORDERS"), List.of("max_age"));
+        var edit = new StreamAction.EditStream(new StreamId("APP", "ORDERS"), List.of("max_age"), List.of());
 
         assertThat(NackCheck.conflictsWithResource(edit)).isTrue();
     }

@@ -11,6 +11,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.recovery.mirroring.simulate.ModelSites;
 import io.stretchc.recovery.mirroring.simulate.SimulatedStream;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
@@ -120,7 +121,7 @@ public record ModelSitePlanner(ModelSites sites, MirroredTopology topology) impl
                         null,
                         List.of(),
                         steps)
-                .withLimits(null);
+                .withLimits(ApprovalLimits.OF_STAGE);
     }
 
     private static ByHand byHand(Action action) {

@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.run.BlockedMove.Blocker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,7 +172,11 @@ class ConsumerBlockedMoveTest {
         var move = new BlockedMove(Blocker.EPHEMERAL);
         Engine.Setup setup = move.run.setup();
         var engine = new Engine(
-                setup.withPlan(setup.plan().withLimits(null), setup.endCheck()),
+                setup.withPlan(
+                        setup.plan()
+                                .withLimits(new ApprovalLimits(
+                                        0, List.of(ApprovalLimits.Allowance.MOVE_UNDECLARED_STREAMS))),
+                        setup.endCheck()),
                 Progress.of(move.run.cluster().journal),
                 Runnable::run);
 

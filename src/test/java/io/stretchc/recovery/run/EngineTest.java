@@ -16,6 +16,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
@@ -166,7 +167,7 @@ class EngineTest {
         var run = SimulatedRun.of("recover", version);
         run.cluster().streamsWithoutReplica = List.of("orders", "usr3");
 
-        assertRefused(() -> applyWithoutLimits(run), Reason.UNPLANNED_LOSS)
+        assertRefused(() -> applyExactly(run), Reason.UNPLANNED_LOSS)
                 .hasMessageContaining("APP/orders")
                 .hasMessageNotContaining("usr3");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
@@ -193,13 +194,16 @@ class EngineTest {
                     snapshot.gaps());
         };
 
-        assertRefused(() -> applyWithoutLimits(run), Reason.UNPLANNED_LOSS).hasMessageContaining("APP/orders");
+        assertRefused(() -> applyExactly(run), Reason.UNPLANNED_LOSS).hasMessageContaining("APP/orders");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
     }
 
-    private static void applyWithoutLimits(SimulatedRun run) throws ApplyFailure, RecorderFault {
+    private static void applyExactly(SimulatedRun run) throws ApplyFailure, RecorderFault {
         Engine.Setup setup = run.setup();
-        new Engine(setup.withPlan(setup.plan().withLimits(null), setup.endCheck()), new Progress(), Runnable::run)
+        new Engine(
+                        setup.withPlan(setup.plan().withLimits(ApprovalLimits.EXACT), setup.endCheck()),
+                        new Progress(),
+                        Runnable::run)
                 .run(null);
     }
 

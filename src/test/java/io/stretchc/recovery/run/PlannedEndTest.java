@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
@@ -90,9 +91,11 @@ class PlannedEndTest {
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
                 .snapshot();
 
-        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, silent.withLimits(null)).broken(snapshot, null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, silent.withLimits(ApprovalLimits.EXACT))
+                        .broken(snapshot, null, null))
                 .anyMatch(b -> b.startsWith("IV202"));
-        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, naming.withLimits(null)).broken(snapshot, null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, naming.withLimits(ApprovalLimits.EXACT))
+                        .broken(snapshot, null, null))
                 .isEmpty();
         assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, silent).broken(snapshot, null, null))
                 .isEmpty();

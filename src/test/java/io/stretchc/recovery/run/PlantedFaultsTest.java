@@ -6,10 +6,12 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.AlteredPlans;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.SeededRun.Property;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -79,14 +81,15 @@ class PlantedFaultsTest {
                         .toList());
     }
 
-    /** Without limits, a plan is a fixed list of steps, and applications make it stale. */
+    /** Without successors, a plan is a fixed list of steps, and applications make it stale. */
     @Test
     void findsAnApplyThatCannotPlanAgain() {
         assertFinds(
                 Property.STOPS_ONLY_FOR_CAUSE,
                 "evacuate",
                 "2.15.3",
-                run -> run.alterPlan = plan -> plan.withLimits(null));
+                run -> run.alterPlan = plan -> plan.withLimits(
+                        new ApprovalLimits(0, List.of(ApprovalLimits.Allowance.MOVE_UNDECLARED_STREAMS))));
     }
 
     /** Only a run that resumes after a crash of {@code apply} reads the journal. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
@@ -112,7 +113,8 @@ class RecreatedStreamsTest {
 
     @Test
     void withoutASuccessorTheFailoverEndsWithAWarning() throws Exception {
-        finish(planWithLoss().withLimits(null));
+        finish(planWithLoss()
+                .withLimits(new ApprovalLimits(0, List.of(ApprovalLimits.Allowance.MOVE_UNDECLARED_STREAMS))));
 
         assertThat(failover.printedLines)
                 .anySatisfy(line -> assertThat(line).contains("Warning", "`APP/gone`", "too few"));

@@ -63,19 +63,15 @@ import org.jspecify.annotations.Nullable;
 public final class ApprovalCheck {
 
     private final Risks approved;
-    private final @Nullable ApprovalLimits limits;
+    private final ApprovalLimits limits;
     private final Map<StreamId, StreamSpec> declaredStreams = new HashMap<>();
     private final Map<Action, Risk> approvedRisks = new HashMap<>();
     private final Map<StreamId, List<Action>> approvedByStream;
     private final Map<StreamId, List<LossEntry>> approvedLosses;
     private final Map<StreamId, List<ConsumerLoss>> approvedConsumers;
 
-    /**
-     * Creates the check for any kind of plan.
-     *
-     * @param limits null for formats 1 and 2, which may not list consumers, message effects and deleted messages
-     */
-    public ApprovalCheck(Risks approved, @Nullable ApprovalLimits limits, Topology topology) {
+    /** Creates the check for any kind of plan. */
+    public ApprovalCheck(Risks approved, ApprovalLimits limits, Topology topology) {
         this.approved = approved;
         this.limits = limits;
         topology.streams().forEach(stream -> declaredStreams.put(StreamId.of(stream), stream));
@@ -90,7 +86,7 @@ public final class ApprovalCheck {
     public static ApprovalCheck of(Plan approved, ResolvedTopology topology) {
         return new ApprovalCheck(
                 new Risks(approved.steps(), approved.losses(), approved.consumers(), approved.messageEffects()),
-                approved.limits(),
+                approved.requireLimits(),
                 topology.source());
     }
 
@@ -218,7 +214,7 @@ public final class ApprovalCheck {
     }
 
     private boolean allows(Allowance allowance) {
-        return limits != null && limits.allowances().contains(allowance);
+        return limits.allowances().contains(allowance);
     }
 
     private boolean allowsFor(Allowance allowance, StreamId stream) {
@@ -376,7 +372,7 @@ public final class ApprovalCheck {
 
     private boolean covers(LossEntry loss) {
         return shows(loss)
-                || (limits == null && loss.deleted() != null)
+                || (allows(Allowance.RISKS_OF_STAGE) && loss.deleted() != null)
                 || (severity(loss) > 0 && lossesOf(loss.id()).isEmpty() && mayAbandonReplicasOf(loss.id()));
     }
 
@@ -453,7 +449,7 @@ public final class ApprovalCheck {
      */
     public List<MessageEffect> findUncoveredEffects(List<MessageEffect> effects) {
         return effects.stream()
-                .filter(effect -> limits != null && !effect.isImpliedByChange())
+                .filter(effect -> !allows(Allowance.RISKS_OF_STAGE) && !effect.isImpliedByChange())
                 .filter(effect ->
                         effect.cause() != MessageEffect.Cause.SCALED_TO_ONE || !mayDiscardLostReplicas(effect.stream()))
                 .filter(effect -> approved.messageEffects().stream().noneMatch(effect::isLike))
@@ -465,7 +461,7 @@ public final class ApprovalCheck {
     /** An entry for unlisted consumers only says what could not be seen this time. */
     private List<String> findUncoveredConsumers(ConsumerLoss loss, BiPredicate<StreamId, String> mayBeUnnamed) {
         return loss.consumers().stream()
-                .filter(consumer -> limits != null && !loss.isAboutUnlisted())
+                .filter(consumer -> !allows(Allowance.RISKS_OF_STAGE) && !loss.isAboutUnlisted())
                 .filter(consumer -> !covers(loss.streamId(), consumer, loss.outcome(), mayBeUnnamed))
                 .toList();
     }

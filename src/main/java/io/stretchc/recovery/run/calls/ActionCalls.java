@@ -517,7 +517,7 @@ public record ActionCalls(
 
     @Override
     public Optional<Call> editStream(EditStream action) {
-        return findDeclared(action.stream()).flatMap(spec -> updater().edit(action, spec));
+        return updater().edit(action);
     }
 
     @Override

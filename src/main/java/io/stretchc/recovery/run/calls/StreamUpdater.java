@@ -5,9 +5,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamEdit;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -66,7 +64,7 @@ public record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     }
 
     /** Creates the call of an edit step. It refuses if a setting has neither the plan's old value nor its new one. */
-    Optional<Call> edit(EditStream action, StreamSpec declared) {
+    Optional<Call> edit(EditStream action) {
         return updateCall(action.stream(), String.join(" ", action.settings()), config -> {
             List<String> conflicts = action.describeConflicts(config);
             if (!conflicts.isEmpty()) {
@@ -77,25 +75,13 @@ public record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
 
                     Create a new plan.""", action.stream().path(), ApplyFailure.formatList(conflicts)));
             }
-            List<StreamSettingChange> pending = changesOf(action, declared, config).stream()
+            List<StreamSettingChange> pending = action.settingChanges().stream()
                     .filter(change -> !change.isAppliedIn(config))
                     .toList();
             return pending.isEmpty()
                     ? Reply.success("the stream already has these values")
                     : verifyUpdate(send(action.stream(), StreamEdit.apply(config, pending)), pending);
         });
-    }
-
-    /** Plans of older stretchc versions name only the fields, and take the values from the topology. */
-    private static List<StreamSettingChange> changesOf(EditStream action, StreamSpec declared, String config) {
-        if (!action.settingChanges().isEmpty()) {
-            return action.settingChanges();
-        }
-        boolean promotion = action.settings().contains(StreamRequest.MIRROR);
-        return StreamEdit.changes(config, declared, List.of()).stream()
-                .filter(change -> action.settings().contains(change.field())
-                        || (promotion && change.field().equals("mirror_direct")))
-                .toList();
     }
 
     /** Checks the configuration in the response: a server can report success and still keep an old value. */

@@ -54,7 +54,7 @@ public final class DependentStreams {
         boolean stopsToEmpty = emptied.contains(action.stoppedServer());
         List<ServerName> leaving = (stopsToEmpty ? emptied : findLeavingServers(action))
                 .stream().filter(server -> snapshot.server(server).isPresent()).toList();
-        if (leaving.isEmpty() || plan.limits() == null) {
+        if (leaving.isEmpty()) {
             return List.of();
         }
         return snapshot.streams().stream()

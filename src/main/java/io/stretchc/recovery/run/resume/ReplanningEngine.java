@@ -92,9 +92,9 @@ public final class ReplanningEngine {
         this.replanner = replanner;
         this.planner = new SuccessorPlanner(setup.plan(), setup.topology());
         this.current = SuccessorJournal.findCurrentPlan(setup.plan(), progress);
-        ApprovalLimits limits = setup.plan().limits();
-        this.successorsLeft =
-                limits != null && PlanGoal.of(setup.plan()).canBePlannedAgain() ? limits.maxSuccessors() : 0;
+        this.successorsLeft = PlanGoal.of(setup.plan()).canBePlannedAgain()
+                ? setup.plan().requireLimits().maxSuccessors()
+                : 0;
     }
 
     /** Returns the plan that is in effect: the approved one, or its latest successor. */

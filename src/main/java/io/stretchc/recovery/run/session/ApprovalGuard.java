@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.cluster.status.membership.ConnectedClusters;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
@@ -151,7 +152,8 @@ final class ApprovalGuard {
 
     private boolean checkMessageEffects(Step step, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws ApplyFailure, QueryFault {
-        if (plan.limits() == null || !MessageForecast.mayHaveEffects(plan, step.action())) {
+        if (plan.allows(ApprovalLimits.Allowance.RISKS_OF_STAGE)
+                || !MessageForecast.mayHaveEffects(plan, step.action())) {
             return true;
         }
         List<MessageEffect> uncovered;

@@ -91,7 +91,7 @@ public final class StepConditions {
      * would not get it as a new peer, and those whose last replica it has would be taken for lost.
      */
     private List<Condition> survivorsRun() {
-        if (step.action().removedMetaPeer() == null || session.plan().limits() == null) {
+        if (step.action().removedMetaPeer() == null) {
             return List.of();
         }
         List<Peer> leaving = session.plan().steps().stream()

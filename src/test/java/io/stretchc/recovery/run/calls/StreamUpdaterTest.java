@@ -21,7 +21,7 @@ class StreamUpdaterTest {
     private static Call.Reply edit(ScriptedAccount account, EditStream action) throws QueryFault {
         return new StreamUpdater(
                         new JetStreamApi(account), ClusterFixture.healthy().snapshot())
-                .edit(action, ClusterFixture.TOPOLOGY.source().streams().get(0))
+                .edit(action)
                 .orElseThrow()
                 .make();
     }
@@ -53,15 +53,6 @@ class StreamUpdaterTest {
 
         assertThat(edit(account, RAISE).mayHaveSucceeded()).isFalse();
         assertThat(account.requests).noneMatch(request -> request.contains("UPDATE"));
-    }
-
-    @Test
-    void theStepOfAnOlderPlanChangesOnlyItsFields() throws QueryFault {
-        var account = new ScriptedAccount("{\"config\":{\"subjects\":[\"old\"],\"max_msgs\":10}}");
-
-        edit(account, new EditStream(FOO, List.of("subjects")));
-
-        assertThat(account.requests).last().asString().endsWith("{\"subjects\":[\"foo.>\"],\"max_msgs\":10}");
     }
 
     @Test

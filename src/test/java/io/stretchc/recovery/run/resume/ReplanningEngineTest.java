@@ -121,15 +121,11 @@ class ReplanningEngineTest {
         assertThat(peersOf(run, moved)).hasSize(whole.replicas());
     }
 
-    /** Plans of formats 1 and 2 have no limits. */
     @Test
-    void aPlanWithoutLimitsRunsOnlyItsSteps() throws Exception {
-        createStream(drain, NEW_STREAM, "us_1", "us_2", "us_3");
-
-        apply(drain, drain.scenario().plan().withLimits(null), null);
-
-        assertThat(countSuccessors(drain)).isZero();
-        assertThat(peersOf(drain, NEW_STREAM)).containsExactly("us_1", "us_2", "us_3");
+    void aPlanOfAFormatWithoutLimitsMakesNoCall() {
+        assertThatThrownBy(() -> apply(drain, drain.scenario().plan().withLimits(null), null))
+                .isInstanceOf(IllegalStateException.class);
+        assertThat(drain.cluster().calls()).isEmpty();
     }
 
     @Test
