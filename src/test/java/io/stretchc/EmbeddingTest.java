@@ -89,8 +89,7 @@ class EmbeddingTest {
     private static ClusterSnapshot stored(ClusterSnapshot snapshot) throws IOException {
         var file = new ByteArrayOutputStream();
         new SnapshotCodec().write(snapshot, file);
-        SnapshotCodec.Reading reading =
-                new SnapshotCodec().read(new ByteArrayInputStream(file.toByteArray()), 1 << 20, Runnable::run);
+        SnapshotCodec.Reading reading = new SnapshotCodec().read(new ByteArrayInputStream(file.toByteArray()), 1 << 20);
         return ((SnapshotCodec.Reading.Good) reading).snapshot();
     }
 }

@@ -65,21 +65,6 @@ public record ServerConf(
 
     private static final Pattern FILE_SETTING = Pattern.compile("include|.*_file|credentials");
 
-    /** Creates a configuration with an unknown version and digest. */
-    public ServerConf(String file, String name, boolean named, ConfBlock meaning) {
-        this(
-                file,
-                name,
-                named,
-                meaning,
-                null,
-                null,
-                List.of(),
-                Set.of(),
-                RemoteGateway.listIn(meaning),
-                Fingerprints.NONE);
-    }
-
     public ServerConf withVersion(@Nullable ServerVersion version) {
         return new ServerConf(
                 file, name, hasExplicitName, settings, version, digest, hostNames, traits, gateways, fingerprints);

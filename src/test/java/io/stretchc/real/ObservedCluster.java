@@ -52,7 +52,7 @@ record ObservedCluster(Path home, Path topology, RealCluster cluster) implements
 
     static ClusterSnapshot readSnapshot(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            Reading reading = new SnapshotCodec().read(in, Files.size(file), Runnable::run);
+            Reading reading = new SnapshotCodec().read(in, Files.size(file));
             if (reading instanceof Reading.Good good) {
                 return good.snapshot();
             }

@@ -26,7 +26,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
@@ -86,15 +85,6 @@ public final class SnapshotCodec {
 
         /** An invalid snapshot. The reason is a complete message, with the position in the file and the remedy. */
         record Bad(String reason) implements Reading {}
-    }
-
-    /**
-     * Does the same as {@link #read(InputStream, long)}.
-     *
-     * @param executor ignored; the parameter remains because it is part of the public API
-     */
-    public Reading read(InputStream in, long limit, Executor executor) {
-        return read(in, limit);
     }
 
     /**

@@ -498,66 +498,6 @@ public record ClusterSnapshot(
         return gaps.stream().anyMatch(gap -> gap.kind() == kind);
     }
 
-    /** @deprecated Use {@link #ownClusterServers}. */
-    @Deprecated
-    public List<ServerState> members() {
-        return ownClusterServers();
-    }
-
-    /** @deprecated Use {@link #connectedClusterVoters}. */
-    @Deprecated
-    public List<ServerState> partners() {
-        return connectedClusterVoters();
-    }
-
-    /** @deprecated Use {@link #withMemberNames}. */
-    @Deprecated
-    public ClusterSnapshot naming(Collection<ServerName> names) {
-        return withMemberNames(names);
-    }
-
-    /** @deprecated Use {@link #withMappedMembers}. */
-    @Deprecated
-    public ClusterSnapshot replacing(BiFunction<Group, Member, Member> mapper) {
-        return withMappedMembers(mapper);
-    }
-
-    /** @deprecated Use {@link #hasNoMetaGroup}. */
-    @Deprecated
-    public boolean ungrouped() {
-        return hasNoMetaGroup();
-    }
-
-    /** @deprecated Use {@link #partiallyObservedServers}. */
-    @Deprecated
-    public List<ServerName> unheard() {
-        return partiallyObservedServers();
-    }
-
-    /** @deprecated Use {@link #disconnectedOrigins}. */
-    @Deprecated
-    public List<StreamState> unheard(StreamState stream) {
-        return disconnectedOrigins(stream);
-    }
-
-    /** @deprecated Use {@link #metaMembersWithJetStreamDisabled}. */
-    @Deprecated
-    public List<ServerName> switchedOff() {
-        return metaMembersWithJetStreamDisabled();
-    }
-
-    /** @deprecated Use {@link #drainedServers}. */
-    @Deprecated
-    public List<ServerName> evacuated(ClusterModel declared) {
-        return drainedServers(declared);
-    }
-
-    /** @deprecated Use {@link #oldestVersion}. */
-    @Deprecated
-    public Optional<ServerVersion> release() {
-        return oldestVersion();
-    }
-
     /** Returns the snapshot of a cluster of which no server runs. It says nothing about members and streams. */
     public static ClusterSnapshot ofStoppedCluster(ClusterModel declared) {
         var meta = new MetaGroup(0, List.of(), new MetaGroup.Live(null, List.of()));

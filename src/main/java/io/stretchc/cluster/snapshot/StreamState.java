@@ -305,32 +305,6 @@ public record StreamState(
             this(listed, leader, copies, refused, origins, pendingChange, unassigned, null, null, null, null);
         }
 
-        /** Creates the state of a stream whose Raft group has no known name. */
-        public Live(
-                @Nullable Boolean listed,
-                @Nullable ServerName leader,
-                List<Replica> replicas,
-                @Nullable String offlineReason,
-                List<Origin> origins,
-                @Nullable String pendingChange,
-                boolean unassigned,
-                @Nullable Instant latestCreation,
-                @Nullable MessageFlow flow,
-                @Nullable ComparedReplicas comparison) {
-            this(
-                    listed,
-                    leader,
-                    replicas,
-                    offlineReason,
-                    origins,
-                    pendingChange,
-                    unassigned,
-                    latestCreation,
-                    null,
-                    flow,
-                    comparison);
-        }
-
         public Live withFlow(MessageFlow observed) {
             return new Live(
                     listed,

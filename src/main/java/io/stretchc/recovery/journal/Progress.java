@@ -284,28 +284,4 @@ public final class Progress {
         boolean wasDropped = successors > 0 && finished().isPresent() && !isDone(step);
         return wasDropped ? StepState.SKIPPED : state(step);
     }
-
-    /** @deprecated Use {@link #hasAnyCall}. */
-    @Deprecated
-    public boolean anyCalled() {
-        return hasAnyCall();
-    }
-
-    /** @deprecated Use {@link #wasCalled}. */
-    @Deprecated
-    public boolean called(StepId step) {
-        return wasCalled(step);
-    }
-
-    /** @deprecated Use {@link #isDone}. */
-    @Deprecated
-    public boolean done(StepId step) {
-        return isDone(step);
-    }
-
-    /** @deprecated Use {@link #hasBegunSending}. */
-    @Deprecated
-    public boolean sending(StepId step) {
-        return hasBegunSending(step);
-    }
 }

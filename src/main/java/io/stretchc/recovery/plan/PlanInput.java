@@ -206,22 +206,4 @@ public record PlanInput(
             @Nullable Technique technique) {
         this(topology, source, snapshot, fingerprint, technique, new TreeMap<>(), List.of());
     }
-
-    /** @deprecated Use {@link #withFailureScope}. */
-    @Deprecated
-    public PlanInput about(@Nullable SiteName together) {
-        return withFailureScope(together);
-    }
-
-    /** @deprecated Use {@link #withoutUnjoinedServers}. */
-    @Deprecated
-    public PlanInput joined(@Nullable SiteName lost) {
-        return withoutUnjoinedServers(lost);
-    }
-
-    /** @deprecated Use {@link #unusableBackupReasons}. */
-    @Deprecated
-    public List<String> unused() {
-        return unusableBackupReasons();
-    }
 }

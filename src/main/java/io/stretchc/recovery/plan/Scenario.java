@@ -90,12 +90,6 @@ public sealed interface Scenario {
         return false;
     }
 
-    /** @deprecated Use {@link #assumesPermanentLoss}. */
-    @Deprecated
-    default boolean givesUp() {
-        return assumesPermanentLoss();
-    }
-
     /** Returns whether this is a permanent failover from a site. */
     default boolean recovers() {
         return lost() != null && assumesPermanentLoss();
@@ -896,17 +890,10 @@ public sealed interface Scenario {
 
         R evacuate(Evacuate scenario);
 
-        /** This method and the following ones have defaults, so that visitors of earlier versions still compile. */
-        default R rebalance(Rebalance scenario) {
-            throw new UnsupportedOperationException(scenario.word());
-        }
+        R rebalance(Rebalance scenario);
 
-        default R start(Start scenario) {
-            throw new UnsupportedOperationException(scenario.word());
-        }
+        R start(Start scenario);
 
-        default R updateHosts(UpdateHosts scenario) {
-            throw new UnsupportedOperationException(scenario.word());
-        }
+        R updateHosts(UpdateHosts scenario);
     }
 }

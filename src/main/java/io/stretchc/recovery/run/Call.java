@@ -58,53 +58,5 @@ public record Call(String detail, Duration retryInterval, Making operation) {
         public static Reply permanentFailure(String text) {
             return new Reply(/* good= */ false, /* passing= */ false, text);
         }
-
-        /** @deprecated Use {@link #mayHaveSucceeded}. */
-        @Deprecated
-        public boolean good() {
-            return mayHaveSucceeded();
-        }
-
-        /** @deprecated Use {@link #isRetryable}. */
-        @Deprecated
-        public boolean passing() {
-            return isRetryable();
-        }
-
-        /** @deprecated Use {@link #isRefusal}. */
-        @Deprecated
-        public boolean refusal() {
-            return isRefusal();
-        }
-
-        /** @deprecated Use {@link #success}. */
-        @Deprecated
-        public static Call.Reply good(String text) {
-            return success(text);
-        }
-
-        /** @deprecated Use {@link #transientFailure}. */
-        @Deprecated
-        public static Call.Reply passing(String text) {
-            return transientFailure(text);
-        }
-
-        /** @deprecated Use {@link #permanentFailure}. */
-        @Deprecated
-        public static Call.Reply fatal(String text) {
-            return permanentFailure(text);
-        }
-    }
-
-    /** @deprecated Use {@link #make}. */
-    @Deprecated
-    public Making making() {
-        return operation;
-    }
-
-    /** @deprecated Use {@link #retryInterval}. */
-    @Deprecated
-    public Duration again() {
-        return retryInterval();
     }
 }

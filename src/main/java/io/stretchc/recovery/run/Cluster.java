@@ -58,8 +58,7 @@ public interface Cluster {
 
     /** Asks the meta leader for the streams that have no replica on any reachable server. */
     default LostStreams findLostStreams() throws QueryFault {
-        Unheld found = unheld();
-        return new LostStreams(found.streams(), found.unseen());
+        return new LostStreams(List.of(), List.of());
     }
 
     /**
@@ -68,16 +67,6 @@ public interface Cluster {
      * @param unlistedAccounts one sentence for each account whose streams could not be listed, with the reason
      */
     record LostStreams(List<StreamState> streams, List<String> unlistedAccounts) {}
-
-    /** @deprecated Implement {@link #findLostStreams}. */
-    @Deprecated
-    default Unheld unheld() throws QueryFault {
-        return new Unheld(List.of(), List.of());
-    }
-
-    /** @deprecated Use {@link LostStreams}. */
-    @Deprecated
-    record Unheld(List<StreamState> streams, List<String> unseen) {}
 
     /**
      * Returns access to the messages that streams hold now. If it is empty, the engine does not check before a step

@@ -169,36 +169,6 @@ public final class Engine {
                     maxMovingBytes,
                     maxRecoveringGroups);
         }
-
-        /** @deprecated Use {@link #clock}. */
-        @Deprecated
-        public Clock pace() {
-            return clock();
-        }
-
-        /** @deprecated Use {@link #listener}. */
-        @Deprecated
-        public ProgressListener voice() {
-            return listener();
-        }
-
-        /** @deprecated Use {@link #endCheck}. */
-        @Deprecated
-        public EndCheck judge() {
-            return endCheck();
-        }
-
-        /** @deprecated Use {@link #maxConcurrentMoves}. */
-        @Deprecated
-        public int moves() {
-            return maxConcurrentMoves();
-        }
-
-        /** @deprecated Use {@link #maxMovingBytes}. */
-        @Deprecated
-        public long bytes() {
-            return maxMovingBytes();
-        }
     }
 
     /** The result of a run that did not fail. */

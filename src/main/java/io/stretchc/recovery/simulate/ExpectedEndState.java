@@ -49,11 +49,7 @@ public record ExpectedEndState(
      * @param cluster null for any
      */
     public record StreamGoal(
-            List<String> tags, int replicas, @Nullable String cluster) {
-        public StreamGoal(List<String> tags, int replicas) {
-            this(tags, replicas, null);
-        }
-    }
+            List<String> tags, int replicas, @Nullable String cluster) {}
 
     /** Which streams must have all of their replicas. */
     public enum FullyReplicated {

@@ -356,34 +356,4 @@ public record World(
                 removed,
                 with(restartedSinceRemoval, server));
     }
-
-    /** @deprecated Use {@link #reachableServers}. */
-    @Deprecated
-    public SortedSet<ServerName> here() {
-        return reachableServers();
-    }
-
-    /** @deprecated Use {@link #canElectMetaLeader}. */
-    @Deprecated
-    public boolean elects(Set<ServerName> voters) {
-        return canElectMetaLeader(voters);
-    }
-
-    /** @deprecated Use {@link #standbys}. */
-    @Deprecated
-    public List<Node> reserves() {
-        return standbys();
-    }
-
-    /** @deprecated Use {@link #unreachableSites}. */
-    @Deprecated
-    public SortedSet<SiteName> cuts() {
-        return unreachableSites;
-    }
-
-    /** @deprecated Use {@link #restartedSinceRemoval}. */
-    @Deprecated
-    public SortedSet<ServerName> forgetful() {
-        return restartedSinceRemoval;
-    }
 }

@@ -47,29 +47,6 @@ public record ConfigureServer(
      */
     public static final String ID = "SERVER_ID";
 
-    /**
-     * Returns the manual instructions of a saved reload step with the server id in place of {@link #ID}, and without
-     * the part on how to find it.
-     *
-     * @deprecated depends on the wording of plans. The executor replaces {@link #ID} in the text of a manual step.
-     */
-    @Deprecated
-    public static String withId(String instructions, String serverId) {
-        return instructions
-                .replaceFirst(", where " + ID + " (is on|stands in) the first line of `[^`]*`", "")
-                .replace(ID, serverId);
-    }
-
-    /**
-     * Returns the manual instructions of a saved reload step without the reload request.
-     *
-     * @deprecated depends on the wording of plans. A driver can word its own instructions from this action.
-     */
-    @Deprecated
-    public static String withoutReload(String instructions) {
-        return instructions.replaceFirst("(?s)[;,] then `nats request .*", "");
-    }
-
     /** Returns whether a server of this version loads the configuration on a request, without a restart or a signal. */
     public boolean isReloadedByRequest(ServerVersion version) {
         return !restart && ServerFact.RELOAD_BY_REQUEST.isTrueFor(version);
@@ -92,12 +69,6 @@ public record ConfigureServer(
         // A reload is never skipped: a server that has reloaded since the plan was made may have read another file.
         traits.add(restart ? RESTARTS_SERVER : NEVER_SKIPPED);
         return traits;
-    }
-
-    // The public API lists this method as a member of this record.
-    @Override
-    public boolean is(Trait trait) {
-        return traits().contains(trait);
     }
 
     @Override

@@ -68,12 +68,6 @@ public record StartServer(
         return traits;
     }
 
-    // The public API lists this method as a member of this record.
-    @Override
-    public boolean is(Trait trait) {
-        return traits().contains(trait);
-    }
-
     @Override
     public boolean needsEmptyStore() {
         return blank;

@@ -55,12 +55,6 @@ public record UpgradeServer(
         return traits;
     }
 
-    // The public API lists this method as a member of this record.
-    @Override
-    public boolean is(Trait trait) {
-        return traits().contains(trait);
-    }
-
     @Override
     public boolean installsOlderVersion() {
         return Upgrades.isUpgrade(to, from);
@@ -69,12 +63,6 @@ public record UpgradeServer(
     @Override
     public ServerVersion installs() {
         return to;
-    }
-
-    /** @deprecated Use {@link #usesFeatureFlag}. */
-    @Deprecated
-    public boolean guarded() {
-        return usesFeatureFlag();
     }
 
     @Override

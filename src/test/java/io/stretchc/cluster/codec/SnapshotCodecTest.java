@@ -41,7 +41,7 @@ final class SnapshotCodecTest {
     }
 
     private Reading read(String text) {
-        return codec.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), LIMIT, Runnable::run);
+        return codec.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), LIMIT);
     }
 
     @Test
@@ -128,7 +128,7 @@ final class SnapshotCodecTest {
     void snapshotOverTheSizeLimitIsRefused() throws Exception {
         byte[] bytes = text(sampleSnapshot()).getBytes(StandardCharsets.UTF_8);
 
-        Reading reading = codec.read(new ByteArrayInputStream(bytes), 500, Runnable::run);
+        Reading reading = codec.read(new ByteArrayInputStream(bytes), 500);
 
         assertThat(((Reading.Bad) reading).reason()).contains("500");
     }
