@@ -82,7 +82,6 @@
     <menu name="Project">
       <item name="Performance" href="performance.html"/>
       <item name="Changelog" href="CHANGELOG.html"/>
-      <item name="Upgrading" href="upgrading.html"/>
       <item name="Architecture" href="architecture.html"/>
       <item name="Design decisions" href="decisions.html"/>
     </menu>
