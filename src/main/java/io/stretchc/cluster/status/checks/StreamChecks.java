@@ -31,6 +31,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
@@ -43,6 +44,7 @@ import io.stretchc.cluster.status.ProblemKind;
 import io.stretchc.cluster.status.membership.ConnectedClusters;
 import io.stretchc.cluster.status.membership.MembershipView;
 import io.stretchc.cluster.status.membership.OfflineClusters;
+import io.stretchc.cluster.status.placement.DeclaredStreamIndex;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
@@ -70,6 +72,7 @@ public final class StreamChecks {
         Set<StreamSpec> mayBeIntact = new ConnectedClusters(context.topology(), context.snapshot()).hasUnobservedPeers()
                 ? Set.copyOf(context.declaredStreams().findPossiblyLost(context.snapshot()))
                 : Set.of();
+        Set<String> listedAccounts = DeclaredStreamIndex.findListedAccounts(context.snapshot());
         for (StreamSpec spec : context.declaredStreams().all()) {
             String account = spec.account().text();
             String name = spec.name().text();
@@ -81,6 +84,7 @@ public final class StreamChecks {
                     .connectedStream(account, name)
                     .map(ConnectedStream::cluster)
                     .orElse(null);
+            boolean isListed = context.snapshot().knowsStream(account, name);
             if (otherCluster != null) {
                 findings.addStreamProblem(
                         IV201,
@@ -101,16 +105,30 @@ public final class StreamChecks {
                 findings.addStreamProblem(IV201, PARTIALLY_OBSERVED, account, name, List.of(), text("""
                         The stream is declared, but no reachable server has a replica. It may be intact in a connected
                         cluster that is unreachable."""));
-            } else if (unreachable > 0) {
+            } else if (unreachable == 0 || (listedAccounts.contains(account) && !isListed)) {
+                findings.addStreamProblem(
+                        IV201, STREAM_MISSING, account, name, List.of(), "The stream is declared, but does not exist.");
+            } else if (!isListed && wouldHaveReachableReplica(context, spec)) {
+                findings.addStreamProblem(IV201, STREAM_MISSING, account, name, List.of(), text("""
+                        The stream is declared, but does not exist with %s replicas: a reachable server would have one.
+                        Only the credentials of its account can show whether it exists with fewer.""", spec.replicas()));
+            } else {
                 findings.addStreamProblem(
                         IV201, NO_REACHABLE_REPLICA, account, name, List.of(), text("""
                         The stream is declared, but no reachable server has a replica. %s [server is|servers are]
                         unreachable.""", unreachable));
-            } else {
-                findings.addStreamProblem(
-                        IV201, STREAM_MISSING, account, name, List.of(), "The stream is declared, but does not exist.");
             }
         }
+    }
+
+    /** Without a meta leader, a server that has restarted may not report a replica that it has. */
+    private static boolean wouldHaveReachableReplica(CheckContext context, StreamSpec spec) {
+        ClusterSnapshot snapshot = context.snapshot();
+        long silentPeers = snapshot.meta().members().stream()
+                .filter(peer -> !context.membership().isAlive(peer))
+                .count();
+        return snapshot.meta().live().leader() != null
+                && Math.max(silentPeers, context.membership().unreachable().size()) < spec.replicas();
     }
 
     /** Returns whether enough of a stream was observed for the other checks to run. */

@@ -101,6 +101,22 @@ public final class DeclaredStreamIndex {
      * not exist if the meta leader has listed its account without it, or if every peer of the meta group is up.
      */
     public List<StreamSpec> findPossiblyLost(ClusterSnapshot snapshot) {
+        if (snapshot.hasNoMetaGroup() || (snapshot.meta().live().leader() != null && areAllPeersUp(snapshot))) {
+            return List.of();
+        }
+        Set<String> listedAccounts = findListedAccounts(snapshot);
+        return all().stream()
+                .filter(spec ->
+                        !snapshot.knowsStream(spec.account().text(), spec.name().text()))
+                .filter(spec -> !listedAccounts.contains(spec.account().text()))
+                .toList();
+    }
+
+    /** Returns the accounts of which the meta leader is known to have listed all streams. */
+    public static Set<String> findListedAccounts(ClusterSnapshot snapshot) {
+        if (snapshot.meta().live().leader() == null) {
+            return Set.of();
+        }
         Set<String> listedAccounts = snapshot.streams().stream()
                 .filter(stream -> Boolean.TRUE.equals(stream.live().listed()))
                 .map(StreamState::account)
@@ -109,16 +125,7 @@ public final class DeclaredStreamIndex {
                 .filter(stream -> !stream.hasReachableReplica())
                 .forEach(stream -> listedAccounts.add(stream.account()));
         snapshot.gaps().forEach(gap -> gap.account().ifPresent(listedAccounts::remove));
-        boolean hasLeader = snapshot.meta().live().leader() != null;
-        if (snapshot.hasNoMetaGroup() || (hasLeader && areAllPeersUp(snapshot))) {
-            return List.of();
-        }
-        return all().stream()
-                .filter(spec ->
-                        !snapshot.knowsStream(spec.account().text(), spec.name().text()))
-                .filter(spec ->
-                        !hasLeader || !listedAccounts.contains(spec.account().text()))
-                .toList();
+        return listedAccounts;
     }
 
     private static boolean areAllPeersUp(ClusterSnapshot snapshot) {

@@ -602,7 +602,7 @@ final class StatusReaderTest {
     }
 
     @Test
-    void declaredStreamIsMissingOnlyIfAllServersRespond() {
+    void declaredStreamIsMissingIfAllServersRespond() {
         ClusterFixture world =
                 ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
@@ -611,8 +611,36 @@ final class StatusReaderTest {
                 .contains(tuple("APP", "foo", ProblemKind.STREAM_MISSING));
         expectWordingOfStreamProblems(world.status());
         assertThat(world.status().undeclaredStreams()).isEqualTo(1);
+    }
 
-        assertThat(streamProblemKinds(world.killed("us_3").status())).contains(ProblemKind.NO_REACHABLE_REPLICA);
+    @Test
+    void declaredStreamIsOfflineOnlyIfAllItsReplicasMayBeOnUnreachableServers() {
+        ClusterFixture world = ClusterFixture.healthy();
+        world.stream("foo").account = "OTHER";
+
+        assertThat(kindsOfUnreportedStreams(ClusterFixture.TOPOLOGY, world.killed("us_3")))
+                .containsExactly(ProblemKind.STREAM_MISSING);
+        assertThat(kindsOfUnreportedStreams(ClusterFixture.TOPOLOGY, world.leaderless()))
+                .containsExactly(ProblemKind.NO_REACHABLE_REPLICA);
+    }
+
+    @Test
+    void declaredStreamWithOneReplicaIsOfflineUnlessTheMetaLeaderListsItsAccountWithoutIt() {
+        ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH.replace(
+                "streams:\n", "streams:\n  - { name: single, account: APP, replicas: 1 }\n"));
+        ClusterFixture world = ClusterFixture.healthy().killed("us_3");
+
+        assertThat(kindsOfUnreportedStreams(topology, world)).containsExactly(ProblemKind.STREAM_MISSING);
+        world.stream("foo").listed = null;
+        assertThat(kindsOfUnreportedStreams(topology, world)).containsExactly(ProblemKind.NO_REACHABLE_REPLICA);
+    }
+
+    private static List<ProblemKind> kindsOfUnreportedStreams(ResolvedTopology topology, ClusterFixture world) {
+        ClusterSnapshot snapshot = world.snapshot();
+        return StatusReader.read(topology, snapshot, null, "stretch.yaml", List.of()).streamProblems().stream()
+                .filter(problem -> !snapshot.knowsStream(problem.account(), problem.stream()))
+                .map(Problem::kind)
+                .toList();
     }
 
     /** The server's reply was late, or broke the connection. */
