@@ -127,9 +127,12 @@ final class StreamEditIT {
 
         JsonNode byAge =
                 cluster.showAsJson(cluster.plan(cluster.writeTopology("{ name: FULL, account: APP, max_age: 30s }")));
+        JsonNode young =
+                cluster.showAsJson(cluster.plan(cluster.writeTopology("{ name: FULL, account: APP, max_age: 30d }")));
         String byCount = cluster.plan(cluster.writeTopology("{ name: FULL, account: APP, max_msgs: 10 }"));
         assertSucceeds(cluster.apply(byCount));
 
+        assertThat(young.at("/losses/0").isMissingNode()).isTrue();
         assertThat(byAge.at("/losses/0/deleted")).hasToString("{\"messages\":30,\"upper_bound\":true}");
         assertThat(cluster.showAsJson(byCount).at("/losses/0/deleted"))
                 .hasToString("{\"messages\":20,\"upper_bound\":false}");

@@ -29,8 +29,7 @@ final class RejectedStreams {
                 .flatMap(action -> Stream.ofNullable(action.stream()))
                 .collect(Collectors.toSet());
         List<Refusal> refusals = RuleSet.findRejections(topology, stream -> sent.contains(StreamId.of(stream))).stream()
-                .map(finding -> Refusal.ofLiteral(
-                        Refusal.Reason.UNSUPPORTED_CHANGE, "%s\n\n%s", finding.message(), finding.fix()))
+                .map(Refusal::ofRejection)
                 .toList();
         return refusals.isEmpty() ? result : new PlanResult.Refused(refusals);
     }

@@ -487,17 +487,12 @@ public final class ChangePlanner {
         for (ServerChange change : changes) {
             change.sharesAddressWith()
                     .filter(former -> snapshot.server(former).isPresent())
-                    .ifPresent(former -> obstacles.add(describeAddressConflict(change.name(), former)));
+                    .flatMap(former -> change.describeAddressConflict())
+                    .ifPresent(obstacles::add);
         }
         return obstacles.stream()
                 .map(obstacle -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, obstacle, ""))
                 .toList();
-    }
-
-    private static String describeAddressConflict(ServerName server, ServerName former) {
-        return Messages.format("""
-                New server `%s` has the same address as `%s`, which must keep running until its streams have
-                moved. Give `%s` other ports or another host.""", server, former, server);
     }
 
     private Scenario.Converge buildScenario(

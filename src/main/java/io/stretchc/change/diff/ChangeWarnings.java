@@ -13,6 +13,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.release.KnownVersions;
+import io.stretchc.release.Rollbacks;
+import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,15 +51,19 @@ final class ChangeWarnings {
         collector.warnings.addAll(ClusterChanges.warnings(before, after));
         collector.checkClusterSettings(before, after);
         collector.checkMembership(servers);
-        after.clusters()
+        new StagedChanges(effects, after.backbone(), servers)
+                .warnings()
+                .forEach(obstacle -> collector.add(RefusedChange.of(obstacle)));
+        after.leafClusters()
                 .forEach(cluster -> collector.warnings.addAll(new StagedChanges(effects, cluster, servers).warnings()));
+        collector.checkSharedAddresses(servers, after.backbone());
         collector.checkUnknownEffects(effects.findUnknown(servers));
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
         collector.checkAddressVariables(before.backbone(), after);
         collector.checkAddresses(servers);
         collector.checkLimits(servers, accounts);
         collector.checkPermissions(accounts);
-        collector.checkStreams(streams, after.backbone().version());
+        collector.checkStreams(streams);
         collector.checkInterest(streams, after);
         return collector.warnings;
     }
@@ -73,12 +79,21 @@ final class ChangeWarnings {
         StreamsAtRisk.of(effects, snapshot, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
         collector.warnings.addAll(ClusterChanges.warnings(snapshot, after));
         collector.checkMembership(servers);
-        collector.checkStreams(streams, snapshot.oldestVersion().orElse(null));
+        collector.checkImmutableSettings(streams, snapshot.oldestVersion().orElse(null));
+        collector.checkStreams(streams);
         collector.checkInterest(streams, after);
         return collector.warnings;
     }
 
-    private void checkStreams(List<StreamChange> streams, @Nullable ServerVersion declared) {
+    /** A replacement in the next generation has the address of a server that is gone. */
+    private void checkSharedAddresses(List<ServerChange> servers, ClusterModel backbone) {
+        servers.stream()
+                .filter(server -> server.cluster().equals(backbone.name()) && !server.isNextGeneration())
+                .flatMap(server -> server.describeAddressConflict().stream())
+                .forEach(conflict -> add(RefusedChange.ofServers(Warning.Kind.ADDRESSES, conflict)));
+    }
+
+    private void checkImmutableSettings(List<StreamChange> streams, @Nullable ServerVersion declared) {
         ServerVersion version = declared == null ? KnownVersions.newest() : declared;
         var streamsByImmutableSetting = new TreeMap<String, List<String>>();
         streams.forEach(s -> s.settings().stream()
@@ -88,6 +103,9 @@ final class ChangeWarnings {
                         .add(s.path())));
         streamsByImmutableSetting.forEach(
                 (setting, names) -> add(new LimitWarning.ImmutableStreamSetting(version, setting, names)));
+    }
+
+    private void checkStreams(List<StreamChange> streams) {
         Map<List<SettingChange>, List<String>> streamsByDeletingChanges = new LinkedHashMap<>();
         for (StreamChange stream : streams) {
             List<SettingChange> deleting = stream.settings().stream()
@@ -176,7 +194,9 @@ final class ChangeWarnings {
         ServerVersion version = before.backbone().version();
         ServerVersion newVersion = after.backbone().version();
         if (version != null && newVersion != null && !version.equals(newVersion)) {
-            add(new SettingWarning.VersionChanged(version, newVersion));
+            var change = new SettingWarning.VersionChanged(version, newVersion);
+            boolean isPossible = Upgrades.isUpgrade(version, newVersion) || Rollbacks.isPossible(version, newVersion);
+            add(isPossible ? change : RefusedChange.of(change));
         }
     }
 

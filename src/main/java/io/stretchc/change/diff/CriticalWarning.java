@@ -4,8 +4,9 @@ import io.stretchc.language.diag.Severity;
 import java.util.List;
 import java.util.Set;
 
-/** A change that destroys data or loses fault tolerance. A review fails until it is acknowledged. */
-public sealed interface CriticalWarning extends Warning permits DataLoss, MirroringChange, ReducedTolerance {
+/** A change that destroys data, loses fault tolerance or cannot be planned. A review fails until it is acknowledged. */
+public sealed interface CriticalWarning extends Warning
+        permits DataLoss, MirroringChange, ReducedTolerance, RefusedChange {
     /** Returns the harm, in one sentence. */
     String impact();
 

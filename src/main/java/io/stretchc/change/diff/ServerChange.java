@@ -6,6 +6,7 @@ import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ReloadTable;
 import java.util.Comparator;
 import java.util.List;
@@ -232,6 +233,13 @@ public record ServerChange(
     /** Returns the former server whose address this one takes, so that both cannot run at the same time. */
     public Optional<ServerName> sharesAddressWith() {
         return Optional.ofNullable(former).filter(Former::sameAddress).map(Former::name);
+    }
+
+    /** Explains why this server cannot start while the former one runs; empty if it can. */
+    public Optional<String> describeAddressConflict() {
+        return sharesAddressWith().map(other -> Messages.format("""
+                New server `%s` has the same address as `%s`, which must keep running until its streams have
+                moved. Give `%s` other ports or another host.""", name, other, name));
     }
 
     /** Returns whether this is the next generation of the former server: {@code us_1.1} after {@code us_1}. */

@@ -10,6 +10,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.converge.ForeseenRefusals;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,9 @@ public record TopologyComparison(
         }
         List<StreamChange> streams = new StreamComparison(before, after, snapshot).streams();
         var warnings = new ArrayList<>(ChangeWarnings.of(effectsOn(after), before, after, servers, accounts, streams));
+        new ForeseenRefusals(before, after, snapshot)
+                .find()
+                .forEach(refusal -> warnings.add(RefusedChange.of(refusal)));
         SurvivalTable survivalBefore = survival.apply(before);
         SurvivalTable survivalAfter = survival.apply(after);
         warnings.addAll(ToleranceComparison.warnings(survivalBefore, survivalAfter));

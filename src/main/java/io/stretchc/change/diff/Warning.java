@@ -20,7 +20,7 @@ public sealed interface Warning extends Issue
     Kind kind();
 
     /**
-     * It is an error if the change destroys data or loses fault tolerance, and a warning if it can disrupt clients or
+     * It is an error if the change destroys data, loses fault tolerance or cannot be planned, and a warning if it can disrupt clients or
      * needs a manual step.
      */
     @Override
@@ -87,7 +87,10 @@ public sealed interface Warning extends Issue
         PERMISSIONS,
         /** The primary of mirrored clusters changes, or what they mirror. */
         @JsonProperty("mirroring")
-        MIRRORING;
+        MIRRORING,
+        /** No plan gives the streams, consumers or clusters what the topology declares. */
+        @JsonProperty("refused")
+        REFUSED;
 
         /** Returns whether a warning of this kind means, by itself, that the cluster must change. */
         boolean isDifference() {

@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         description = {
             "Show the effects of a topology change on servers, streams, permissions, lifecycle commands and fault tolerance. Needs no access to the cluster.",
-            "Each finding has a severity. A finding is critical if the change destroys data, or if the cluster no longer survives or recovers from a failure that it did before."
+            "Each finding has a severity. A finding is critical if the change destroys data, if `plan` will refuse it, or if the cluster no longer survives or recovers from a failure that it did before."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {

@@ -91,9 +91,13 @@ public final class ConsumerEdit {
     /** Returns the changes between two declarations of a consumer, on the later declaration of its stream. */
     public static List<StreamSettingChange> between(
             ConsumerSpec before, StreamSpec stream, ConsumerSpec after, Collection<String> dropped) {
-        String created = declaration(before).toJson();
-        String withDefaults = StreamEdit.apply(created, changes(created, stream, before, List.of()));
-        return changes(withDefaults, stream, after, dropped);
+        return changes(configurationOf(before, stream), stream, after, dropped);
+    }
+
+    /** Returns the configuration of a consumer that was created from its declaration, as JSON. */
+    public static String configurationOf(ConsumerSpec consumer, StreamSpec stream) {
+        String created = declaration(consumer).toJson();
+        return StreamEdit.apply(created, changes(created, stream, consumer, List.of()));
     }
 
     /** Returns the declared values as changes from an empty configuration. */

@@ -123,7 +123,7 @@ public final class StreamUpdateRules {
             return false;
         }
         long held = switch (change.name()) {
-            case "max_msgs" -> messages;
+            case "max_msgs", "max_msgs_per_subject" -> messages;
             case "max_bytes" -> bytes;
             default -> Long.MAX_VALUE;
         };
@@ -136,7 +136,11 @@ public final class StreamUpdateRules {
         if (change.name().equals("max_msgs")) {
             return OptionalLong.of(Math.max(0, messages - parseLimit(change.after())));
         }
-        boolean fits = change.name().equals("max_bytes") && bytes <= parseLimit(change.after());
+        boolean fits = switch (change.name()) {
+            case "max_bytes" -> bytes <= parseLimit(change.after());
+            case "max_msgs_per_subject" -> messages <= parseLimit(change.after());
+            default -> false;
+        };
         return fits ? OptionalLong.of(0) : OptionalLong.empty();
     }
 

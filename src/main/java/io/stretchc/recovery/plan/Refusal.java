@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.status.Remedy;
+import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Issue;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
@@ -56,6 +57,11 @@ public record Refusal(
     public static Refusal ofLiteral(Reason reason, @FormatString String text, @Nullable Object... values) {
         String[] parts = Messages.format(text, values).split("\n\n", 2);
         return new Refusal(reason, parts[0], parts.length == 1 ? "" : parts[1]);
+    }
+
+    /** Creates the refusal of a request that nats-server would reject. */
+    public static Refusal ofRejection(Diagnostic finding) {
+        return ofLiteral(Reason.UNSUPPORTED_CHANGE, "%s\n\n%s", finding.message(), finding.fix());
     }
 
     @Override

@@ -25,6 +25,9 @@ class ChangeReviewTest {
             replicas: 3   | replicas: 1      | stream-tolerance
             name: STRETCH | name: OTHER      | cluster-name
             ./data/       | ./other/         | streams-at-risk
+            name: foo     | name: bar        | refused
+            name: us_3    | name: us_9       | refused
+            max_age: 30d  | storage: memory  | refused
             """)
     void aCriticalChangeIsReportedOnItsLine(String from, String to, String idPrefix) {
         String after = LIMITED.replace(from, to);
@@ -38,8 +41,7 @@ class ChangeReviewTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             max_age: 30d | max_age: 60d
-            name: foo    | name: bar
-            name: us_3   | name: us_9
+            foo, account: APP, subjects: ["foo.>"] | bar, account: APP, subjects: [bar]
             name: emea_4 | name: emea_5
             """)
     void aHarmlessChangeIsNotCritical(String from, String to) {

@@ -68,21 +68,21 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void changingRouteCredentialsOrTlsInOneStepGetsAWarning() {
+    void changingRouteCredentialsOrTlsInOneStepIsRefused() {
         String credentials = "defaults:\n  extra: { cluster: { authorization: { user: a, password: { env: P } } } }";
         String tls = "tls: { cluster: { cert_file: a.crt, key_file: a.key, ca_file: ca.crt } }\nsites:";
 
         assertThat(routeWarnings("defaults:", credentials, "user: a", "user: b"))
-                .containsExactly(new RouteWarning.RouteCredentialsChanged());
+                .containsExactly(RefusedChange.of(new RouteWarning.RouteCredentialsChanged()));
         assertThat(routeWarnings(
                         "sites:", tls, "a.crt, key_file: a.key, ca_file: ca.crt", "b.crt, key_file: b.key, ca_file: b"))
-                .containsExactly(new RouteWarning.RouteCertificatesChanged());
+                .containsExactly(RefusedChange.of(new RouteWarning.RouteCertificatesChanged()));
         assertThat(routeWarnings(
                         "sites:",
                         "sites:",
                         "defaults:",
                         "  unique_tag: \"rack:\"\n" + tls.replace("sites", "defaults")))
-                .containsExactly(new RouteWarning.RouteTlsSwitched());
+                .containsExactly(RefusedChange.of(new RouteWarning.RouteTlsSwitched()));
 
         assertThat(routeWarnings("defaults:", "defaults:", "defaults:", credentials))
                 .isEmpty();
@@ -197,10 +197,14 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void changingAnImmutableStreamSettingIsAWarning() {
+    void driftOfAnImmutableStreamSettingIsAWarning() {
         String from = "subjects: [\"foo.>\"]";
 
-        assertThat(Diffs.causes(diff(from, from + ", storage: memory", null), Warning.Kind.LIMITS))
+        assertThat(Diffs.causes(
+                        Diffs.of(
+                                ClusterFixture.healthy().snapshot(),
+                                Topologies.STRETCH.replace(from, from + ", storage: memory")),
+                        Warning.Kind.LIMITS))
                 .containsExactly(new LimitWarning.ImmutableStreamSetting(
                         new ServerVersion(2, 10, 27), "storage", List.of("APP/foo")));
     }

@@ -82,6 +82,7 @@ class WarningTest {
                 new MembershipWarning.ServersUnreachable(servers),
                 new MembershipWarning.HostsUnprepared(List.of(new ServerLocation(servers.get(0), Role.STAND_IN, "h4"))),
                 new RouteWarning.RouteCredentialsChanged(),
+                RefusedChange.of(new RouteWarning.RouteCredentialsChanged()),
                 new RouteWarning.RouteAuthorizationWithSeeds(),
                 new RouteWarning.RouteCertificatesChanged(),
                 new RouteWarning.RouteTlsSwitched(),

@@ -4,8 +4,10 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.language.jetstream.WorkQueueFilters;
 import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.ConsumerDifference;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +19,17 @@ import java.util.TreeMap;
  * @param deadlocked the consumers for which no order works
  */
 record ConsumerOrder(List<ConsumerDifference> differences, List<String> deadlocked) {
+    static ConsumerOrder of(StreamState stream, StreamSpec spec, List<ConsumerDifference> differences) {
+        List<ConsumerDifference> byKind = differences.stream()
+                .sorted(Comparator.comparing(ConsumerDifference::kind))
+                .toList();
+        return spec.config().retention().equals("workqueue")
+                ? ofWorkQueue(stream, byKind)
+                : new ConsumerOrder(byKind, List.of());
+    }
+
     /** Delays each change of a work queue until no other consumer still has a part of its new filter. */
-    static ConsumerOrder ofWorkQueue(StreamState stream, List<ConsumerDifference> differences) {
+    private static ConsumerOrder ofWorkQueue(StreamState stream, List<ConsumerDifference> differences) {
         Map<String, List<String>> oldFilters = findOldFilters(stream, differences);
         var ordered = new ArrayList<ConsumerDifference>();
         var pending = new ArrayList<>(differences);

@@ -6,10 +6,7 @@ import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.language.jetstream.DeclaredSettings;
-import io.stretchc.language.jetstream.WorkQueueFilters;
-import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
@@ -29,8 +26,6 @@ import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.ServerFact;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +47,7 @@ final class ConsumerPlanner {
     private final StreamAssessment stream;
     private final StreamSpec spec;
     private final List<ConsumerDifference> differences;
-    private final List<String> deadlocked;
+    private final ConsumerChangeRules rules;
     private final List<ConsumerDifference> earlyWidenings;
 
     /**
@@ -71,15 +66,12 @@ final class ConsumerPlanner {
         this.context = context;
         this.stream = stream;
         this.spec = spec;
-        List<ConsumerDifference> byKind = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
+        List<ConsumerDifference> found = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
                 .filter(difference -> !isUnloaded(difference, restarted))
-                .sorted(Comparator.comparing(ConsumerDifference::kind))
                 .toList();
-        var order = spec.config().retention().equals("workqueue")
-                ? ConsumerOrder.ofWorkQueue(stream.state(), byKind)
-                : new ConsumerOrder(byKind, List.of());
+        var order = ConsumerOrder.of(stream.state(), spec, found);
         differences = order.differences();
-        deadlocked = order.deadlocked();
+        rules = new ConsumerChangeRules(stream.state(), spec, order, context.runningVersions());
         earlyWidenings = edit.changesInput() && canWidenFirst()
                 ? differences.stream()
                         .filter(ConsumerDifference::onlyWidensFilter)
@@ -120,83 +112,10 @@ final class ConsumerPlanner {
     List<Refusal> findRefusals() {
         return Stream.of(
                         refuseUnknownSettings(),
-                        refuseTooManyConsumers().stream(),
-                        refuseOverlappingFilters(),
-                        refuseLossOfInterest(),
-                        differences.stream().flatMap(difference -> refuseUnsafeGrowth(difference).stream()),
-                        refuseDeadlock().stream())
+                        rules.findRefusals().stream(),
+                        differences.stream().flatMap(difference -> refuseUnsafeGrowth(difference).stream()))
                 .flatMap(refusals -> refusals)
                 .toList();
-    }
-
-    private Optional<Refusal> refuseTooManyConsumers() {
-        long limit = spec.config().settings().number("max_consumers");
-        long created = count(ConsumerDifference.Kind.CREATE);
-        long total = stream.state().consumers().size() + created - count(ConsumerDifference.Kind.DELETE);
-        if (created == 0 || limit <= 0 || total <= limit) {
-            return Optional.empty();
-        }
-        return Optional.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
-                Stream `%s` cannot get its new consumers: with the undeclared ones, it would have %s, but allows %s.
-
-                Raise its `max_consumers`, or declare other consumers absent.""", stream.id(), total, limit));
-    }
-
-    private Stream<Refusal> refuseLossOfInterest() {
-        return differences.stream()
-                .filter(difference -> hasInterestRetention() && skipsFollowers(difference))
-                .map(difference -> Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
-                    A new filter of consumer `%s` could lose messages of the interest stream `%s`. On this version of
-                    nats-server, all replicas but one would discard the new messages that only this consumer needs.
-
-                    Add a consumer with the new filter under another name, and declare this one absent in a later change. Or
-                    upgrade first: `stretchc explain --versions` lists the affected versions.""", difference.name(), stream.id()));
-    }
-
-    private boolean skipsFollowers(ConsumerDifference difference) {
-        return difference.kind() == ConsumerDifference.Kind.UPDATE
-                && difference.changes().stream().anyMatch(change -> ConsumerEdit.FILTERS.contains(change.setting()))
-                && spec.replicas() > 1
-                && stateOf(difference).replicas() != 1
-                && context.runningVersions().stream().anyMatch(ServerFact.FILTER_UPDATE_SKIPS_FOLLOWERS::isTrueFor);
-    }
-
-    private Optional<Refusal> refuseDeadlock() {
-        return deadlocked.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
-        Work queue `%s` would reject the new filters of %s: each overlaps the old filter of another.
-
-        Apply two separate changes: first give one of them a filter that no other has.""", stream.id(), deadlocked));
-    }
-
-    private long count(ConsumerDifference.Kind kind) {
-        return differences.stream()
-                .filter(difference -> difference.kind() == kind)
-                .count();
-    }
-
-    private Stream<Refusal> refuseOverlappingFilters() {
-        if (!spec.config().retention().equals("workqueue")) {
-            return Stream.empty();
-        }
-        var filters = new WorkQueueFilters();
-        stream.state().consumers().stream()
-                .filter(consumer -> spec.consumer(consumer.name()).isEmpty() && !consumer.isListedOnly())
-                .forEach(consumer ->
-                        filters.add(consumer.name(), ConsumerSpec.filtersOf(new StreamSettings(consumer.json())::get)));
-        var refusals = new ArrayList<Refusal>();
-        for (ConsumerDifference difference : differences) {
-            if (difference.kind() != ConsumerDifference.Kind.DELETE) {
-                filters.add(difference.name(), difference.declared().filters())
-                        .ifPresent(other -> refusals.add(Refusal.of(
-                                Refusal.Reason.UNSUPPORTED_CHANGE, """
-                                Work queue `%s` would reject consumer `%s`: the undeclared consumer `%s` gets some of the same messages.
-
-                                Change its filter, or declare the other consumer absent.""", stream.id(), difference.name(), other)));
-            }
-        }
-        return refusals.stream();
     }
 
     private Stream<Refusal> refuseUnknownSettings() {
@@ -281,7 +200,7 @@ final class ConsumerPlanner {
     }
 
     private void warnOfUpdate(ConsumerDifference difference, Set<String> settings, PlanFindings findings) {
-        if (skipsFollowers(difference)) {
+        if (rules.skipsFollowers(difference)) {
             findings.warn(new ConsumerWarning.ConsumerMayStall(difference.name(), stream.id()));
         }
         if (settings.contains(DELIVER_SUBJECT)) {
@@ -344,12 +263,12 @@ final class ConsumerPlanner {
                 .filter(this::deletesMessages)
                 .map(this::stateOf)
                 .toList();
-        if (deleted.isEmpty()) {
-            return Optional.empty();
-        }
         long unacknowledged = deleted.stream()
                 .mapToLong(consumer -> RetentionLosses.countUnprocessed(consumer, stream.state()))
                 .sum();
+        if (unacknowledged == 0) {
+            return Optional.empty(); // `apply` counts them again before each step.
+        }
         return Optional.of(LossReport.forDeletedInterest(
                 stream, deleted.stream().map(ConsumerState::name).toList(), unacknowledged));
     }

@@ -57,6 +57,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,11 +205,13 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         context.declaredStreams().all().stream()
                 .filter(spec -> change.changes(StreamId.of(spec)))
                 .forEach(spec -> connected.refuseName(spec).ifPresent(findings::addRefusal));
-        new SubjectClaims(context, streamEdits, replacedOrigins.origins())
-                .findRefusals(findMissingStreams())
-                .forEach(findings::addRefusal);
+        List<SubjectClaims.Claim> claims = Stream.concat(
+                        findMissingStreams().stream().map(SubjectClaims.Claim::ofCreation),
+                        streamEdits.stream().flatMap(edit -> edit.findClaim().stream()))
+                .toList();
+        SubjectClaims.findRefusals(context, claims, replacedOrigins.origins()).forEach(findings::addRefusal);
         findMissingStreams()
-                .forEach(spec -> MirrorDirect.refuseCreation(context, spec).ifPresent(findings::addRefusal));
+                .forEach(spec -> MirrorDirect.of(context).refuseCreation(spec).ifPresent(findings::addRefusal));
         checkAccountLimits();
         reboots.findRefusals().forEach(findings::addRefusal);
     }
@@ -278,18 +281,14 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
     }
 
-    /** The servers are configured last, so no stream can use their new tags or gateways before that. */
     private void checkRetirementStandsAlone() {
-        if (!retiresCluster()) {
-            return;
-        }
-        boolean changesTags = context.reachableMembers().stream()
-                .anyMatch(server -> finalHosts().contains(server)
-                        && !Tag.areEquivalent(placements.tagsOf(server), context.tagsOf(server)));
-        if (changesTags || !findServersOfNewClusters().isEmpty()) {
-            findings.refuse(Reason.UNSUPPORTED_CHANGE, """
-                    A plan that retires a cluster cannot also add one, or change the tags of servers.
-                    Apply those changes first, while the topology still declares %s.""", leavingMembers);
+        if (retiresCluster()) {
+            var tags = new TreeMap<ServerName, List<String>>();
+            context.reachableMembers().stream()
+                    .filter(finalHosts()::contains)
+                    .forEach(server -> tags.put(server, context.tagsOf(server)));
+            ClusterRetirement.refuseUnlessAlone(leavingMembers, findServersOfNewClusters(), tags, placements::tagsOf)
+                    .ifPresent(findings::addRefusal);
         }
     }
 
@@ -332,15 +331,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             return;
         }
         int candidates = placements.forStream(stream).candidates(stream.tags()).size();
-        if (candidates < finalReplicas(stream) && !peersToLeave(stream).isEmpty()) {
-            String others = candidates == 0
-                    ? "no other server has"
-                    : Messages.format("only %s other [server has|servers have]", candidates);
-            findings.refuse(Reason.TOO_FEW_SERVERS, """
-                Stream `%s` has too few servers. It must move off %s, but %s its placement tags %s.
-
-                In the topology, give another server these tags, or change the stream's placement.""", stream.id(), peersToLeave(stream), others, stream.tags());
-        }
+        DisplacedReplicas.refuseUnlessPlaced(
+                        stream.id(), finalReplicas(stream), stream.tags(), peersToLeave(stream), candidates)
+                .ifPresent(findings::addRefusal);
     }
 
     private String describeMoveByOwner(StreamAssessment stream) {

@@ -1,20 +1,15 @@
 package io.stretchc.recovery.plan.converge;
 
-import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.compile.ConsumerLimits;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
@@ -23,19 +18,16 @@ import io.stretchc.recovery.plan.builder.StreamSteps;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
-import io.stretchc.recovery.steps.ShellWord;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Plans the step that gives one existing stream its declared settings, or finds why no update can. The placement and
@@ -98,77 +90,8 @@ final class StreamEditPlanner {
 
     /** Returns the reasons why the stream cannot get its declared settings. */
     List<Refusal> findRefusals() {
-        StreamConfig config = stream.state().config();
-        var refusals = new ArrayList<Refusal>();
-        details.stream()
-                .filter(change -> !StreamUpdateRules.accepts(change, context.version()))
-                .forEach(change -> refusals.add(refuseUnsupported(change)));
-        if (!changes.isEmpty()) {
-            StreamUpdateRules.incompatibilities(config.json(), changes)
-                    .forEach(conflict -> refusals.add(refuseIncompatible(conflict)));
-        }
-        findMirrorDirectConflict().ifPresent(conflict -> refusals.add(refuseIncompatible(conflict)));
-        if (spec.replicas() > 1 && config.parsed().persistsAsynchronously()) {
-            refusals.add(refuseIncompatible("`persist_mode: async` allows only one replica"));
-        }
-        findExceededConsumerLimits().forEach(conflict -> refusals.add(refuseIncompatible(conflict)));
-        return refusals;
-    }
-
-    /** nats-server rejects limits below the values of a consumer, and a plan edits consumers after their stream. */
-    private Stream<String> findExceededConsumerLimits() {
-        if (changes.stream().noneMatch(change -> change.setting().equals(ConsumerLimits.SETTING))) {
-            return Stream.empty();
-        }
-        return stream.state().consumers().stream().flatMap(this::findExceededLimits);
-    }
-
-    private Stream<String> findExceededLimits(ConsumerState consumer) {
-        var settings = new StreamSettings(consumer.json());
-        Stream<String> exceeded = ConsumerLimits.findExceeded(spec, settings::get).stream()
-                .map(setting -> Messages.format(
-                        "`%s` of consumer `%s` exceeds `consumer_limits`; lower it in an earlier change",
-                        setting, consumer.name()));
-        if (ServerFact.UNSET_CONSUMER_LIMITS_IGNORED.isTrueFor(context.version())) {
-            return exceeded;
-        }
-        Stream<String> unlimited = ConsumerLimits.findUnlimited(spec, settings::get).stream()
-                .map(setting -> Messages.format(
-                        "nats-server %s changes `consumer_limits` only if they also cover `%s` of consumer `%s`",
-                        context.version(), setting, consumer.name()));
-        return Stream.concat(exceeded, unlimited);
-    }
-
-    private Refusal refuseUnsupported(SettingChange change) {
-        boolean newerVersionAccepts = StreamUpdateRules.accepts(change, KnownVersions.newest());
-        String version = newerVersionAccepts ? context.version() + " " : "";
-        String upgradeAdvice = newerVersionAccepts
-                ? ", or upgrade first (`stretchc explain --versions` lists the versions that support this" + " change)"
-                : "";
-        return Refusal.of(
-                Reason.UNSUPPORTED_CHANGE, """
-                Stream `%s` cannot be updated in place: %s. nats-server %sdoes not support this change on an
-                existing stream.
-
-                Revert the setting in the topology%s. To change it anyway, create a new stream that has this one
-                in `sources`, then delete this one.""", stream.id().path(), change.describe(), version, upgradeAdvice);
-    }
-
-    private Refusal refuseIncompatible(String conflict) {
-        return Refusal.ofLiteral(
-                Reason.UNSUPPORTED_CHANGE, """
-                Stream `%s` has conflicting settings: %s.
-
-                Correct them in the topology. `nats stream info %s` shows the current settings.""", stream.id().path(), conflict, ShellWord.quote(stream.name()));
-    }
-
-    private Optional<String> findMirrorDirectConflict() {
-        if (changes.stream().noneMatch(change -> change.setting().equals(MirrorDirect.SETTING))) {
-            return Optional.empty();
-        }
-        return MirrorDirect.findContradictingOrigin(context, spec)
-                .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.quote(origin)
-                        + "; change the origin first, with `--target`");
+        return new StreamEditRules(stream.state(), spec, changes, context.version(), MirrorDirect.of(context))
+                .findRefusals();
     }
 
     /** Adds the step if anything changes, with its warnings and its entry in the loss report. */
@@ -181,14 +104,15 @@ final class StreamEditPlanner {
         var reason = new StringJoiner(" ");
         reason.add(details.stream().map(SettingChange::describe).collect(Collectors.joining(", ", "", ".")));
 
-        List<SettingChange> deleting = details.stream()
-                .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))
-                .toList();
+        List<SettingChange> deleting = RetentionLosses.findDeleting(details, stream.state(), context.snapshot());
         if (!deleting.isEmpty()) {
             LossEntry loss = LossReport.forDeletion(stream, deleting, messages, bytes);
             findings.addLoss(loss);
             reason.add(loss.reason());
             findings.warn(new DataWarning.MessagesDeleted(stream.id()));
+        } else if (details.stream().anyMatch(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))) {
+            reason.add(
+                    "This deletes none of the messages that are stored now. `apply` checks that again before the change.");
         }
         List<SettingChange> permanent =
                 details.stream().filter(StreamUpdateRules::isPermanent).toList();
@@ -262,15 +186,7 @@ final class StreamEditPlanner {
         return !findUncoveredSubjects().isEmpty();
     }
 
-    StreamId streamId() {
-        return stream.id();
-    }
-
-    /** Returns the subjects of the stream after the step; empty if they do not change. */
-    Optional<List<String>> newSubjects() {
-        return changes.stream()
-                .filter(change -> change.setting().equals("subjects"))
-                .map(StreamSettingChange::newTexts)
-                .findFirst();
+    Optional<SubjectClaims.Claim> findClaim() {
+        return SubjectClaims.Claim.ofEdit(stream.id(), changes);
     }
 }

@@ -1,18 +1,19 @@
 package io.stretchc.recovery.plan.converge;
 
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.jetstream.SubjectTrie;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.StreamId;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,75 +21,91 @@ import java.util.stream.Stream;
  * plan. Edits that give up subjects run first, at the same time. Creations and the other edits follow.
  */
 public final class SubjectClaims {
-    private final PlanningContext context;
-    private final List<StreamEditPlanner> edits;
-    private final Set<StreamId> parked;
-    private final Map<StreamId, List<String>> editedSubjects = new HashMap<>();
+    /**
+     * The subjects that a stream gets.
+     *
+     * @param releasesOthers whether it gives up subjects in the same edit
+     */
+    record Claim(StreamId stream, List<String> subjects, boolean releasesOthers) {
+        static Claim ofCreation(StreamSpec spec) {
+            return new Claim(StreamId.of(spec), spec.storedSubjects(), /* releasesOthers= */ false);
+        }
 
-    /** Finds the conflicts of a plan with these edits, which parks the given offline streams before them. */
-    SubjectClaims(PlanningContext context, List<StreamEditPlanner> edits, Set<StreamId> parked) {
-        this.parked = parked;
-        this.context = context;
-        this.edits = edits;
-        edits.forEach(edit -> edit.newSubjects().ifPresent(subjects -> editedSubjects.put(edit.streamId(), subjects)));
+        static Optional<Claim> ofEdit(StreamId stream, List<StreamSettingChange> changes) {
+            return changes.stream()
+                    .filter(change -> change.setting().equals("subjects"))
+                    .map(change -> new Claim(
+                            stream, change.newTexts(), !change.droppedSubjects().isEmpty()))
+                    .findFirst();
+        }
+    }
+
+    private final Holders unedited = new Holders();
+    private final Holders edited = new Holders();
+
+    /** Prepares to check these claims against the streams that exist. */
+    SubjectClaims(Stream<StreamState> existing, List<Claim> claims) {
+        Set<StreamId> claiming = claims.stream().map(Claim::stream).collect(Collectors.toSet());
+        existing.forEach(stream -> (claiming.contains(StreamId.of(stream)) ? edited : unedited).add(stream));
     }
 
     /** Returns whether a stream can be created without an edit of another one. */
     public static boolean areFree(PlanningContext context, StreamSpec created) {
-        return new SubjectClaims(context, List.of(), Set.of())
-                .findRefusals(List.of(created))
+        return findRefusals(context, List.of(Claim.ofCreation(created)), Set.of())
                 .isEmpty();
     }
 
-    List<Refusal> findRefusals(List<StreamSpec> createdStreams) {
-        var refusals = new ArrayList<Refusal>();
-        var claims = new LinkedHashMap<StreamId, List<String>>();
-        createdStreams.forEach(spec -> claims.put(StreamId.of(spec), spec.storedSubjects()));
-        edits.forEach(edit -> edit.newSubjects().ifPresent(subjects -> claims.put(edit.streamId(), subjects)));
+    /** Finds the conflicts of a plan with these claims, which parks the given offline streams before them. */
+    static List<Refusal> findRefusals(PlanningContext context, List<Claim> claims, Set<StreamId> parked) {
         if (claims.isEmpty()) {
-            return refusals;
+            return List.of();
         }
         var connected = new ConnectedStreamConflicts(context);
-        claims.forEach((stream, subjects) ->
-                connected.refuseSubjects(stream, subjects, parked).ifPresent(refusals::add));
-        var unedited = new Holders(stream -> !editedSubjects.containsKey(stream));
-        claims.forEach((stream, subjects) -> unedited.findOther(stream, subjects)
-                .ifPresent(holder -> refusals.add(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
-                Stream `%s` cannot get its subjects: they overlap those of stream `%s`.
-
-                Choose other subjects, or declare that stream without them.""", stream, holder))));
-        var edited = new Holders(editedSubjects::containsKey);
-        edits.stream()
-                .filter(StreamEditPlanner::releasesSubjects)
-                .forEach(edit -> refuseExchange(edit.streamId(), edited).ifPresent(refusals::add));
-        return refusals;
+        var local = new SubjectClaims(context.streams().stream().map(StreamAssessment::state), claims);
+        return Stream.concat(
+                        claims.stream()
+                                .flatMap(claim ->
+                                        connected.refuseSubjects(claim.stream(), claim.subjects(), parked).stream()),
+                        claims.stream().flatMap(local::findRefusals))
+                .toList();
     }
 
-    private Optional<Refusal> refuseExchange(StreamId stream, Holders edited) {
-        return edited.findOther(stream, editedSubjects.getOrDefault(stream, List.of()))
+    Stream<Refusal> findRefusals(Claim claim) {
+        return Stream.concat(refuseOverlap(claim).stream(), refuseExchange(claim).stream());
+    }
+
+    private Optional<Refusal> refuseOverlap(Claim claim) {
+        return unedited.findOther(claim)
+                .map(holder -> Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                Stream `%s` cannot get its subjects: they overlap those of stream `%s`.
+
+                Choose other subjects, or declare that stream without them.""", claim.stream(), holder));
+    }
+
+    private Optional<Refusal> refuseExchange(Claim claim) {
+        return edited.findOther(claim)
+                .filter(holder -> claim.releasesOthers())
                 .map(holder -> Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
                         Stream `%s` cannot take subjects from stream `%s` while it gives up others.
 
-                        Apply two separate changes: first remove the subjects, then add them.""", stream, holder));
+                        Apply two separate changes: first remove the subjects, then add them.""", claim.stream(), holder));
     }
 
     /** The current subjects of some streams, by account. */
-    private final class Holders {
+    private static final class Holders {
         private final Map<String, SubjectTrie<StreamId>> byAccount = new HashMap<>();
 
-        Holders(Predicate<StreamId> isIncluded) {
-            context.streams(stream -> isIncluded.test(stream.id())).forEach(stream -> {
-                SubjectTrie<StreamId> subjects =
-                        byAccount.computeIfAbsent(stream.account(), account -> new SubjectTrie<>());
-                stream.state().config().subjects().forEach(subject -> subjects.add(subject, stream.id()));
-            });
+        void add(StreamState stream) {
+            SubjectTrie<StreamId> subjects =
+                    byAccount.computeIfAbsent(stream.account(), account -> new SubjectTrie<>());
+            stream.config().subjects().forEach(subject -> subjects.add(subject, StreamId.of(stream)));
         }
 
-        Optional<StreamId> findOther(StreamId stream, List<String> subjects) {
-            SubjectTrie<StreamId> held = byAccount.getOrDefault(stream.account(), new SubjectTrie<>());
-            return subjects.stream()
+        Optional<StreamId> findOther(Claim claim) {
+            SubjectTrie<StreamId> held = byAccount.getOrDefault(claim.stream().account(), new SubjectTrie<>());
+            return claim.subjects().stream()
                     .flatMap(subject -> Stream.ofNullable(held.findOverlap(subject)))
-                    .filter(holder -> !holder.equals(stream))
+                    .filter(holder -> !holder.equals(claim.stream()))
                     .findFirst();
         }
     }

@@ -5,24 +5,32 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.compile.StreamUpdateRules;
+import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Finds the stored messages that a stream would stop retaining if an action ran now. A plan lists those that it can
  * foresee, but a stream can fill up, or be given interest retention, before the step is due.
  */
 public final class RetentionLosses {
+    /** Covers the clocks of the servers, and the time between a snapshot and the call that follows it. */
+    private static final Duration AGE_TOLERANCE = Duration.ofMinutes(1);
+
     private RetentionLosses() {}
 
     public static Optional<LossEntry> of(Action action, ClusterSnapshot snapshot) {
@@ -30,7 +38,7 @@ public final class RetentionLosses {
                 .flatMap(id -> id.in(snapshot))
                 .flatMap(stream -> action.consumerAction()
                         .map(change -> ofConsumerChange(change, stream))
-                        .orElseGet(() -> ofEdit(action.settingChanges(), stream)));
+                        .orElseGet(() -> ofEdit(action.settingChanges(), stream, snapshot)));
     }
 
     /** Like {@link #of(Action, ClusterSnapshot)}, but a stream loses nothing by getting back the retention that it had. */
@@ -44,13 +52,64 @@ public final class RetentionLosses {
         return restoresRetention ? Optional.empty() : of(action, snapshot);
     }
 
-    private static Optional<LossEntry> ofEdit(List<StreamSettingChange> changes, StreamState stream) {
+    /** Returns the changes of one edit for which the snapshot does not prove that all stored messages stay. */
+    public static List<SettingChange> findDeleting(
+            List<SettingChange> edit, StreamState stream, ClusterSnapshot snapshot) {
+        long messages = stream.maxOverReplicas(Replica::messages);
+        return edit.stream()
+                .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, stream.bytes()))
+                .filter(change -> !switch (change.name()) {
+                    case "max_age" -> areAllYounger(stream, Duration.ofNanos(Long.parseLong(change.after())), snapshot);
+                    case "retention" -> stream.consumers().stream().anyMatch(consumer -> awaitsAll(consumer, stream));
+                    default -> fitsLimit(change, stream) && !mayDiscardNew(edit, stream);
+                })
+                .toList();
+    }
+
+    private static boolean areAllYounger(StreamState stream, Duration maxAge, ClusterSnapshot snapshot) {
+        return snapshot.latestServerTime()
+                .map(now -> now.plus(AGE_TOLERANCE).minus(maxAge))
+                .filter(limit -> stream.live().replicas().stream()
+                        .filter(replica -> replica.messages() > 0)
+                        .map(Replica::firstTime)
+                        .allMatch(stored -> stored != null && stored.isAfter(limit)))
+                .isPresent();
+    }
+
+    /** Returns whether a consumer has yet to deliver every stored message. Its count alone may be outdated. */
+    private static boolean awaitsAll(ConsumerState consumer, StreamState stream) {
+        ConsumerState.Live position = consumer.live();
+        return consumer.durable()
+                && position != null
+                && position.pending() >= stream.maxOverReplicas(Replica::messages)
+                && stream.live().replicas().stream().allMatch(replica -> position.delivered() < replica.startSequence())
+                && ConsumerSpec.filtersOf(new StreamSettings(consumer.json())::get)
+                        .isEmpty();
+    }
+
+    private static boolean fitsLimit(SettingChange change, StreamState stream) {
+        return StreamUpdateRules.deletedMessages(change, stream.maxOverReplicas(Replica::messages), stream.bytes())
+                .equals(OptionalLong.of(0));
+    }
+
+    /**
+     * A message can arrive between the last check and the call. If it exceeds the limit, the edit deletes an old one,
+     * which a stream that discards new messages would never do by itself.
+     */
+    private static boolean mayDiscardNew(List<SettingChange> edit, StreamState stream) {
+        return stream.config().parsed().discardsNew()
+                || edit.stream().anyMatch(change -> change.name().equals("discard"));
+    }
+
+    private static Optional<LossEntry> ofEdit(
+            List<StreamSettingChange> changes, StreamState stream, ClusterSnapshot snapshot) {
         long messages = stream.maxOverReplicas(Replica::messages);
         long bytes = stream.bytes();
-        return changes.stream()
+        List<SettingChange> pending = changes.stream()
                 .filter(change -> !change.isAppliedIn(stream.config().json()))
                 .flatMap(change -> change.details().stream())
-                .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))
+                .toList();
+        return findDeleting(pending, stream, snapshot).stream()
                 .flatMap(change -> describe(
                         stream,
                         "Changing " + Messages.quote(change.name()),

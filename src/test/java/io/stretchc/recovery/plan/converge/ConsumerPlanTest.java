@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.stretchc.Topologies;
 import io.stretchc.change.diff.CriticalWarning;
+import io.stretchc.change.diff.DataLoss;
 import io.stretchc.change.diff.Diffs;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.cluster.status.ClusterFixture;
@@ -140,7 +141,9 @@ class ConsumerPlanTest {
         TopologyDiff diff =
                 Diffs.of(topologyWith(settings.formatted("foo.*")), topologyWith(settings.formatted(filter)), null);
 
-        assertThat(diff.warnings(Severity.ERROR)).hasSize(findings);
+        assertThat(diff.warnings(Severity.ERROR))
+                .filteredOn(DataLoss.class::isInstance)
+                .hasSize(findings);
     }
 
     @Test

@@ -180,7 +180,15 @@ class ConvergePlanTest {
 
     /** `foo` holds 5 messages of 50 bytes in all, and has no limits. */
     @ParameterizedTest
-    @CsvSource({"max_msgs: 10, SAFE", "max_msgs: 9, IRREVERSIBLE", "max_bytes: 1KB, SAFE", "max_bytes: 60, IRREVERSIBLE"
+    @CsvSource({
+        "max_msgs: 5, SAFE",
+        "max_msgs: 4, IRREVERSIBLE",
+        "max_bytes: 50, SAFE",
+        "max_bytes: 49, IRREVERSIBLE",
+        "max_msgs_per_subject: 5, SAFE",
+        "max_msgs_per_subject: 4, IRREVERSIBLE",
+        "'max_msgs: 10, discard: new', SAFE",
+        "'max_msgs: 9, discard: new', IRREVERSIBLE"
     })
     void limitAboveCurrentUsageDeletesNothing(String limit, Risk risk) {
         ResolvedTopology topology = Topologies.resolve(
@@ -190,6 +198,7 @@ class ConvergePlanTest {
                 LostSite.result(ClusterFixture.healthy(), topology, LostSite.change(List.of(), List.of()), null));
 
         assertThat(step(plan.steps(), "edit-APP-foo").risk()).isEqualTo(risk);
+        assertThat(plan.losses()).hasSize(risk == Risk.SAFE ? 0 : 1);
     }
 
     /** An evacuated site that was upgraded must be able to come back before the others are upgraded. */

@@ -4,6 +4,7 @@ import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -14,13 +15,16 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.SimulatedRun;
 import io.stretchc.recovery.run.StuckClusters;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A stream changes while the plan restarts a server, so that a later step puts its messages at risk. */
 class LateRisksTest {
     private static final StreamId FOO = new StreamId("APP", "foo");
+    private static final Instant NOW = Instant.parse("2026-01-02T00:00:00Z");
     private static final String SOURCES = ",\"sources\":[{\"name\":\"log\"}]";
 
     private static PlannedScenario plan(String version, String settings, Consumer<ClusterFixture.Stream> before) {
@@ -36,7 +41,8 @@ class LateRisksTest {
                 .replace("replicas: 3, placement: ha1 }", "placement: ha1, " + settings + " }")
                 .replace("server_version: 2.10.27", "server_version: " + version);
         ResolvedTopology topology = Topologies.resolve(text);
-        ClusterFixture cluster = ClusterFixture.of(topology).with("foo", foo(before));
+        ClusterFixture cluster =
+                ClusterFixture.of(topology).with("foo", foo(before)).withClock("us_1", NOW);
         var input = new PlanInput(topology, Topologies.source(text), cluster.snapshot(), "sha256:s", null);
         Plan plan = LostSite.planned(Planner.plan(input, LostSite.change(List.of(), List.of(new ServerName("us_3")))));
         return new PlannedScenario("converge", World.of(input.snapshot(), topology), topology, plan);
@@ -104,6 +110,69 @@ class LateRisksTest {
         assertThat(scenario.plan().needsApprovalById()).isFalse();
 
         assertStopsBeforeTheChange(run(scenario, foo -> {}), "deletes up to");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3500, false", "3590, true", "4000, true", ", true"})
+    void aNewMaxAgeIsListedAndStoppedUnlessTheOldestMessageIsKnownToBeYounger(
+            @Nullable Long seconds, boolean isAtRisk) {
+        Consumer<ClusterFixture.Stream> aged =
+                foo -> foo.firstMessageTime = seconds == null ? null : NOW.minusSeconds(seconds);
+        String settings = "replicas: 3, max_age: 1h";
+        Plan young = plan("2.15.4", settings, foo -> foo.firstMessageTime = NOW).plan();
+        ClusterSnapshot later = ClusterFixture.healthy()
+                .with("foo", foo(aged))
+                .withClock("us_1", NOW)
+                .snapshot();
+
+        assertThat(young.needsApprovalById()).isFalse();
+        assertThat(plan("2.15.4", settings, aged).plan().losses()).hasSize(isAtRisk ? 1 : 0);
+        assertThat(young.steps().stream().flatMap(step -> RetentionLosses.of(step.action(), later).stream()))
+                .hasSize(isAtRisk ? 1 : 0);
+    }
+
+    @Test
+    void messagesThatHaveAgedSinceThePlanAreNotDeleted() {
+        PlannedScenario scenario = plan("2.15.4", "replicas: 3, max_age: 1h", foo -> foo.firstMessageTime = NOW);
+        assertThat(scenario.plan().losses()).isEmpty();
+
+        assertStopsBeforeTheChange(
+                run(scenario, foo -> foo.firstMessageTime = Instant.EPOCH), "`max_age` deletes up to 5");
+    }
+
+    @Test
+    void interestRetentionIsSafeOnlyWhileAnUnfilteredConsumerAwaitsAllMessages() {
+        String settings = "replicas: 3, retention: interest";
+        Consumer<ClusterFixture.Stream> unread = foo -> {
+            foo.consumerStalled = true;
+            foo.delivered = 0;
+            foo.ackFloor = 0;
+            foo.ackPending = 0;
+        };
+        PlannedScenario scenario = plan("2.15.4", settings, unread);
+
+        assertThat(scenario.plan().losses()).isEmpty();
+        assertThat(plan(
+                                "2.15.4",
+                                settings,
+                                unread.andThen(foo -> foo.consumerConfig = "{\"filter_subject\":\"foo.a\"}"))
+                        .plan()
+                        .losses())
+                .hasSize(1);
+        assertStopsBeforeTheChange(
+                run(scenario, unread.andThen(foo -> foo.delivered = 1)), "`retention` deletes up to 5");
+    }
+
+    @Test
+    void aConsumerThatHadProcessedEverythingIsNotDeletedWithNewMessages() {
+        Consumer<ClusterFixture.Stream> interest = foo -> foo.retention = "interest";
+        PlannedScenario scenario = plan(
+                "2.15.4",
+                "replicas: 3, retention: interest, consumers: [{ name: dur, state: absent }]",
+                interest.andThen(foo -> foo.ackPending = 0));
+        assertThat(scenario.plan().losses()).isEmpty();
+
+        assertStopsBeforeTheChange(run(scenario, interest), "`dur` deletes up to 2 messages");
     }
 
     @Test
