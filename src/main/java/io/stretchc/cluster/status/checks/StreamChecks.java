@@ -31,7 +31,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
@@ -108,10 +107,6 @@ public final class StreamChecks {
             } else if (unreachable == 0 || (listedAccounts.contains(account) && !isListed)) {
                 findings.addStreamProblem(
                         IV201, STREAM_MISSING, account, name, List.of(), "The stream is declared, but does not exist.");
-            } else if (!isListed && wouldHaveReachableReplica(context, spec)) {
-                findings.addStreamProblem(IV201, STREAM_MISSING, account, name, List.of(), text("""
-                        The stream is declared, but does not exist with %s replicas: a reachable server would have one.
-                        Only the credentials of its account can show whether it exists with fewer.""", spec.replicas()));
             } else {
                 findings.addStreamProblem(
                         IV201, NO_REACHABLE_REPLICA, account, name, List.of(), text("""
@@ -119,16 +114,6 @@ public final class StreamChecks {
                         unreachable.""", unreachable));
             }
         }
-    }
-
-    /** Without a meta leader, a server that has restarted may not report a replica that it has. */
-    private static boolean wouldHaveReachableReplica(CheckContext context, StreamSpec spec) {
-        ClusterSnapshot snapshot = context.snapshot();
-        long silentPeers = snapshot.meta().members().stream()
-                .filter(peer -> !context.membership().isAlive(peer))
-                .count();
-        return snapshot.meta().live().leader() != null
-                && Math.max(silentPeers, context.membership().unreachable().size()) < spec.replicas();
     }
 
     /** Returns whether enough of a stream was observed for the other checks to run. */

@@ -614,12 +614,12 @@ final class StatusReaderTest {
     }
 
     @Test
-    void declaredStreamIsOfflineOnlyIfAllItsReplicasMayBeOnUnreachableServers() {
+    void declaredStreamOfAnUnlistedAccountMayBeOfflineWithFewerReplicasThanDeclared() {
         ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").account = "OTHER";
 
         assertThat(kindsOfUnreportedStreams(ClusterFixture.TOPOLOGY, world.killed("us_3")))
-                .containsExactly(ProblemKind.STREAM_MISSING);
+                .containsExactly(ProblemKind.NO_REACHABLE_REPLICA);
         assertThat(kindsOfUnreportedStreams(ClusterFixture.TOPOLOGY, world.leaderless()))
                 .containsExactly(ProblemKind.NO_REACHABLE_REPLICA);
     }
