@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.risk;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.ConsumerEdit;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds the stored messages that a stream would stop retaining if an action ran now. A plan lists those that it can
@@ -60,7 +63,9 @@ public final class RetentionLosses {
                 .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, stream.bytes()))
                 .filter(change -> !switch (change.name()) {
                     case "max_age" -> areAllYounger(stream, Duration.ofNanos(Long.parseLong(change.after())), snapshot);
-                    case "retention" -> stream.consumers().stream().anyMatch(consumer -> awaitsAll(consumer, stream));
+                    case "retention" ->
+                        hasConsumersOnAllPeers(stream)
+                                && stream.consumers().stream().anyMatch(consumer -> awaitsAll(consumer, stream));
                     default -> fitsLimit(change, stream) && !mayDiscardNew(edit, stream);
                 })
                 .toList();
@@ -74,6 +79,17 @@ public final class RetentionLosses {
                         .map(Replica::firstTime)
                         .allMatch(stored -> stored != null && stored.isAfter(limit)))
                 .isPresent();
+    }
+
+    /** Each replica deletes the messages that no consumer on its own server needs. */
+    private static boolean hasConsumersOnAllPeers(StreamState stream) {
+        Set<String> peers = peersOf(stream.members());
+        return stream.consumers().stream()
+                .allMatch(consumer -> peersOf(consumer.members()).equals(peers));
+    }
+
+    private static Set<String> peersOf(List<Member> members) {
+        return members.stream().map(Member::peer).collect(Collectors.toSet());
     }
 
     /** Returns whether a consumer has yet to deliver every stored message. Its count alone may be outdated. */

@@ -159,6 +159,10 @@ class LateRisksTest {
                         .plan()
                         .losses())
                 .hasSize(1);
+        assertThat(plan("2.14.11", settings, unread.andThen(foo -> foo.consumerMembers = foo.members.subList(0, 1)))
+                        .plan()
+                        .losses())
+                .hasSize(1);
         assertStopsBeforeTheChange(
                 run(scenario, unread.andThen(foo -> foo.delivered = 1)), "`retention` deletes up to 5");
     }
