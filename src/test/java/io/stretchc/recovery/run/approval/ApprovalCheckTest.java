@@ -84,7 +84,7 @@ class ApprovalCheckTest {
                         0,
                         List.of(new MetaSnapshotSaved.Assumption(server, 1, /* needsSnapshot= */ false))));
         var check = new ApprovalCheck(
-                verified, scenario.plan().limits(), scenario.topology().source());
+                verified, scenario.plan().requireLimits(), scenario.topology().source());
         ClusterSnapshot snapshot = AfterRecovery.observe(scenario.start());
 
         assertThat(check.findExcesses(verified, verified.steps(), snapshot)).isEmpty();
