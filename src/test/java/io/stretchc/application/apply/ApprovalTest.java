@@ -107,15 +107,15 @@ class ApprovalTest {
     }
 
     @Test
-    void onlyYesOrThePlanIdApprovesAtATerminal() throws ApplyFailure {
+    void onlyYesApprovesAtATerminal() throws ApplyFailure {
         approvedId = null;
         typeAtTerminal("y\n");
         assertRefused(this::consent, Reason.WRONG_ANSWER);
 
-        typeAtTerminal("b".repeat(12) + "\n");
+        typeAtTerminal("a".repeat(12) + "\n");
         assertRefused(this::consent, Reason.WRONG_ANSWER);
 
-        typeAtTerminal("a".repeat(12) + "\nus\nfire\ncopied\n");
+        typeAtTerminal("yes\nus\nfire\ncopied\n");
         assertThat(consent().how()).isEqualTo("terminal");
     }
 

@@ -11,7 +11,6 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.recovery.mirroring.simulate.ModelSites;
 import io.stretchc.recovery.mirroring.simulate.SimulatedStream;
-import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
@@ -121,7 +120,7 @@ public record ModelSitePlanner(ModelSites sites, MirroredTopology topology) impl
                         null,
                         List.of(),
                         steps)
-                .withLimits(ApprovalLimits.OF_STAGE);
+                .withLimits(null);
     }
 
     private static ByHand byHand(Action action) {
