@@ -48,9 +48,11 @@ final class LeaderlessConsumerIT {
             String deletion = "nats consumer rm -f ORDERS billing";
             assertThat(findObjection(snapshot)).contains("`" + victim + "` has not reported", deletion, "--deliver=2");
 
+            // If the killed server is the preferred leader, the reply follows an election, which outlasts the CLI's 5
+            // s.
             CommandRun recreated = cluster.runAsOwner(
                     NatsCli.find().orElseThrow(),
-                    List.of(deletion, "nats consumer add --pull --defaults --deliver=2 ORDERS billing"));
+                    List.of(deletion, "nats consumer add --pull --timeout=30s --defaults --deliver=2 ORDERS billing"));
 
             assertThat(recreated.code()).as("%s", recreated).isZero();
             assertThat(cluster.awaitNext("ORDERS", "billing").metaData().streamSequence())
