@@ -17,36 +17,16 @@ import io.stretchc.recovery.mirroring.ControlStreams;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
-/** The control buckets and guards of the live clusters. */
-record LiveControlStreams(LiveStreamHistory.AccountConnections connections) implements ControlStreams {
+/** Changes the control buckets and guards of the live clusters. */
+record LiveControlStreams(LiveStreamHistory.AccountConnections connections, DirectChanges changes)
+        implements ControlStreams {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final String API = MessageReader.LOCAL_API + ".STREAM.";
 
-    Optional<String> findRecord(SiteName site, String account, String key) throws QueryFault {
-        return readerOfBucket(site, account).findLastPayload(ControlBucket.subjectOf(site, key));
-    }
-
-    List<String> listRecords(SiteName site, String account, String keyPattern) throws QueryFault {
-        int keyStart = ControlBucket.subjectOf(site, "").length();
-        return readerOfBucket(site, account)
-                .countBySubject(ControlBucket.subjectOf(site, keyPattern))
-                .orElseThrow(() -> QueryFault.lost(Messages.format(
-                        "cannot list the records of account `%s` in site `%s`: there are too many", account, site)))
-                .keySet()
-                .stream()
-                .map(subject -> subject.substring(keyStart))
-                .toList();
-    }
-
-    private MessageReader readerOfBucket(SiteName site, String account) throws QueryFault {
-        return new MessageReader(
-                connections.find(site, account), MessageReader.LOCAL_API, ControlBucket.streamName(site), TIMEOUT);
-    }
-
     @Override
     public void saveRecord(SiteName site, String account, String key, String value) throws QueryFault {
+        changes.permit(site);
         var bucket = new StreamId(account, ControlBucket.streamName(site));
         requireSuccess(
                 connections.find(site, account).ask(ControlBucket.subjectOf(site, key), value, TIMEOUT), site, bucket);
@@ -54,6 +34,7 @@ record LiveControlStreams(LiveStreamHistory.AccountConnections connections) impl
 
     @Override
     public void removeRecords(SiteName site, String account, String keyPattern) throws QueryFault {
+        changes.permit(site);
         var bucket = new StreamId(account, ControlBucket.streamName(site));
         ObjectNode request =
                 JsonNodeFactory.instance.objectNode().put("filter", ControlBucket.subjectOf(site, keyPattern));
@@ -62,6 +43,7 @@ record LiveControlStreams(LiveStreamHistory.AccountConnections connections) impl
 
     @Override
     public void saveGuard(SiteName site, StreamSpec guard) throws QueryFault {
+        changes.permit(site);
         var id = StreamId.of(guard);
         String config = StreamRequest.of(guard, List.of());
         ClusterQuery.Reply reply = ask("CREATE", site, id, config);
@@ -71,6 +53,7 @@ record LiveControlStreams(LiveStreamHistory.AccountConnections connections) impl
 
     @Override
     public void removeGuard(SiteName site, String account) throws QueryFault {
+        changes.permit(site);
         var id = new StreamId(account, GuardStream.name(site));
         ClusterQuery.Reply reply = ask("DELETE", site, id, "");
         if (!reply.hasError(ErrorCode.STREAM_NOT_FOUND)) {

@@ -82,6 +82,7 @@ final class LiveSites implements Sites {
     private final SiteConnections connections;
     private final LiveStreamHistory history;
     private final Writes writes;
+    private final DirectChanges directChanges;
     private int nextStepNumber = 1;
 
     /** Applies the plan of one cluster. */
@@ -114,11 +115,13 @@ final class LiveSites implements Sites {
         this.connections = connections;
         this.history = new LiveStreamHistory(connections);
         this.writes = writes;
+        this.directChanges = new DirectChanges(connections::cluster, console.clock());
         this.backups = new DemotionBackups(connections, console.clock(), writes.backupDirectory());
     }
 
     @Override
     public MirroredState observe(List<SiteName> sites) throws ApplyFailure, QueryFault {
+        directChanges.stopIfRefused();
         return connections.observe(sites);
     }
 
@@ -129,7 +132,7 @@ final class LiveSites implements Sites {
 
     @Override
     public ControlStreams control() {
-        return new LiveControlStreams(history.connections());
+        return new LiveControlStreams(history.connections(), directChanges);
     }
 
     @Override
@@ -186,6 +189,7 @@ final class LiveSites implements Sites {
 
     @Override
     public void updateWithoutLeader(SiteName site, StreamId stream, String config) throws QueryFault {
+        directChanges.permit(site);
         Optional<JetStreamApiError> rejection = history.connections()
                 .find(site, stream.account())
                 .ask(MessageReader.LOCAL_API + ".STREAM.UPDATE." + stream.name(), config, REJECTION_TIMEOUT)
@@ -229,12 +233,14 @@ final class LiveSites implements Sites {
     @Override
     public void removeMessages(SiteName site, StreamId stream, SequenceSet unwanted, SequenceSet stored)
             throws QueryFault {
+        directChanges.permit(site);
         new MessageRemoval(connections.accounts(site).client(stream.account()), history.reader(site, stream))
                 .remove(unwanted, stored);
     }
 
     @Override
     public void purgeUnreferencedChunks(SiteName site, StreamId store) throws QueryFault {
+        directChanges.permit(site);
         JetStreamClient account = connections.accounts(site).client(store.account());
         for (String subject : history.listUnreferencedChunks(site, store)) {
             account.purgeSubject(store.name(), subject);
@@ -243,6 +249,7 @@ final class LiveSites implements Sites {
 
     @Override
     public void replicateFirstSequence(SiteName site, SiteStream stream) throws QueryFault {
+        directChanges.permit(site);
         StreamId id = stream.id();
         connections
                 .accounts(site)
@@ -253,6 +260,7 @@ final class LiveSites implements Sites {
     @Override
     public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence)
             throws QueryFault {
+        directChanges.permit(site);
         StreamId id = stream.id();
         return new MessageIdRegistration(
                         connections.accounts(site).client(id.account()),
@@ -293,6 +301,7 @@ final class LiveSites implements Sites {
 
     @Override
     public void moveClients(SiteName site) throws ApplyFailure {
+        directChanges.permitOrStop(site);
         console.say(Messages.format("Site `%s` accepts writes.", site));
         Optional<LocalCluster> lab = findLab(site);
         if (lab.isPresent()) {
@@ -332,6 +341,7 @@ final class LiveSites implements Sites {
 
     @Override
     public void saveCheckpoint(SiteName site, String account, Checkpoint checkpoint) throws QueryFault {
+        directChanges.permit(site);
         JetStreamClient client = connections.accounts(site).client(account);
         client.retry("The checkpoint of account " + Messages.quote(account), Duration.ZERO, () -> {
             client.publish(ControlBucket.checkpointSubject(site), checkpoint.toJson());

@@ -195,12 +195,24 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
 
     @Override
     public Optional<String> findRecord(SiteName site, String account, String key) throws QueryFault {
-        return new LiveControlStreams(connections).findRecord(site, account, key);
+        return readerOfBucket(site, account).findLastPayload(ControlBucket.subjectOf(site, key));
     }
 
     @Override
     public List<String> listRecords(SiteName site, String account, String keyPattern) throws QueryFault {
-        return new LiveControlStreams(connections).listRecords(site, account, keyPattern);
+        int keyStart = ControlBucket.subjectOf(site, "").length();
+        return readerOfBucket(site, account)
+                .countBySubject(ControlBucket.subjectOf(site, keyPattern))
+                .orElseThrow(() -> QueryFault.lost(Messages.format(
+                        "cannot list the records of account `%s` in site `%s`: there are too many", account, site)))
+                .keySet()
+                .stream()
+                .map(subject -> subject.substring(keyStart))
+                .toList();
+    }
+
+    private MessageReader readerOfBucket(SiteName site, String account) throws QueryFault {
+        return reader(site, new StreamId(account, ControlBucket.streamName(site)));
     }
 
     @Override

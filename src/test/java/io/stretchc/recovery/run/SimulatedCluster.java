@@ -89,7 +89,7 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     /** Describes another run that holds the lock; null if there is none. */
     @Nullable
-    String otherRun;
+    public String otherRun;
 
     /** The purges and deletions of clients that a run overhears. */
     final Map<AssetId, List<ClientDeletion>> clientDeletions = new HashMap<>();

@@ -8,6 +8,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.risk.MemoryLosses;
 import io.stretchc.recovery.repair.Repair;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.guard.GrowthGuard;
 import io.stretchc.recovery.run.guard.ReplicaGuard;
@@ -112,6 +113,27 @@ public record CallGuard(ApplySession session) {
             return Optional.empty();
         } catch (ApplyFailure e) {
             return e.hasReason(ApplyFailure.Reason.LOCK_HELD) ? Optional.of(e.summary()) : Optional.empty();
+        }
+    }
+
+    /** Stops if another run holds the lock too. Each side of a network partition has its own lock until it heals. */
+    public static void checkLock(Cluster cluster) throws ApplyFailure {
+        Optional<String> otherRun;
+        try {
+            otherRun = cluster.otherRun();
+        } catch (QueryFault e) {
+            throw ApplyFailure.stopped(ApplyFailure.Reason.LOCK_UNKNOWN, """
+                    %s
+
+                    Apply stopped before its next change. Fix the cause, then run this command again to resume.""", e.getMessage());
+        }
+        if (otherRun.isPresent()) {
+            throw ApplyFailure.refused(ApplyFailure.Reason.LOCK_HELD, """
+                    another apply holds the cluster lock
+
+                    Apply stopped before its next change. Lock holder: %s.
+
+                    Wait until the other apply has finished, then run this command again.""", Messages.sanitizeSentence(otherRun.get()));
         }
     }
 

@@ -136,28 +136,15 @@ public final class ClusterPoller {
         }
     }
 
-    /** Stops if another run holds the lock too. Each side of a network partition has its own lock until it heals. */
+    /** Checks the lock, unless that was done since the latest snapshot. */
     public void checkLock() throws ApplyFailure {
         if (isLockChecked) {
             return;
         }
-        Optional<String> otherRun;
         try {
-            otherRun = session.setup.cluster().otherRun();
-        } catch (QueryFault e) {
-            throw ApplyFailure.stopped(Reason.LOCK_UNKNOWN, """
-                    %s
-
-                    Apply stopped before its next change. Fix the cause, then run this command again to resume.""", e.getMessage());
-        }
-        recordActivity();
-        if (otherRun.isPresent()) {
-            throw ApplyFailure.refused(Reason.LOCK_HELD, """
-                    another apply holds the cluster lock
-
-                    Apply stopped before its next change. Lock holder: %s.
-
-                    Wait until the other apply has finished, then run this command again.""", Messages.sanitizeSentence(otherRun.get()));
+            CallGuard.checkLock(session.setup.cluster());
+        } finally {
+            recordActivity();
         }
         isLockChecked = true;
     }
