@@ -23,18 +23,35 @@ spec:
       securityContext:
         runAsNonRoot: true
         runAsUser: 65534
+        fsGroup: 65534
+        fsGroupChangePolicy: OnRootMismatch # keeps the files private
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: checkpoint
           image: registry.example.net/stretchc:latest # where you have pushed the container image
           args: [checkpoint, /etc/stretchc/prod.yaml, --every, "10"]
+          env:
+            - { name: STRETCHC_STATE, value: /var/lib/stretchc-checkpoint }
           envFrom:
             - secretRef: { name: stretchc-environment } # the variables of the topology's users
           volumeMounts: # With TLS, also mount the files that the contexts of these users name.
             - { name: topology, mountPath: /etc/stretchc, readOnly: true }
+            - { name: state, mountPath: /var/lib/stretchc-checkpoint }
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }
       volumes:
         - name: topology
           configMap: { name: stretchc-topology }
+        - name: state
+          persistentVolumeClaim: { claimName: stretchc-checkpoint }
+---
+# For the copies of removed messages
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: stretchc-checkpoint
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests: { storage: 10Gi }

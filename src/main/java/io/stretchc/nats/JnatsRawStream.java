@@ -13,13 +13,16 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.RawHeaders;
 import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.cluster.observe.messages.RawStream;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.LongStream;
 
 /**
  * Implements {@link RawStream} with requests to the JetStream API, whose responses have the headers in Base64.
@@ -48,6 +52,9 @@ public record JnatsRawStream(JetStreamClient account, String name) implements Ra
     private static final long BYTES_IN_FLIGHT = 32 << 20;
 
     private static final int MAX_BATCH_MESSAGES = 64;
+
+    /** Several streams are read at a time, but only one batch fits into the bytes in flight. */
+    private static final Object READING_NEWEST = new Object();
 
     @Override
     public JsonNode readInfo() throws QueryFault {
@@ -91,13 +98,56 @@ public record JnatsRawStream(JetStreamClient account, String name) implements Ra
         if (first == null) {
             return List.of();
         }
-        long count = filter.equals(ALL_SUBJECTS) ? Math.min(MAX_BATCH_MESSAGES, BYTES_IN_FLIGHT / maxPayload()) : 1;
+        long count = filter.equals(ALL_SUBJECTS) ? batchSize() : 1;
+        var messages = new ArrayList<>(List.of(first));
+        messages.addAll(findAll(LongStream.range(first.sequence() + 1, first.sequence() + count)));
+        return messages;
+    }
+
+    /** Returns the newest of some messages, as few as take so many bytes in a store, in the order of their sequences. */
+    public List<RawMessage> readNewest(SequenceSet sequences, long minBytes) throws QueryFault {
+        var newest = new ArrayDeque<RawMessage>();
+        long bytes = 0;
+        var left = new ArrayDeque<>(sequences.ranges());
+        while (!left.isEmpty() && bytes < minBytes) {
+            LongStream batch = takeHighest(left);
+            List<RawMessage> messages;
+            synchronized (READING_NEWEST) {
+                messages = findAll(batch);
+            }
+            for (int i = 0; i < messages.size() && bytes < minBytes; i++) {
+                newest.addFirst(messages.get(i));
+                bytes += messages.get(i).minStoredBytes();
+            }
+        }
+        return List.copyOf(newest);
+    }
+
+    /** Removes a batch of sequences from the end of ascending ranges, and returns them in descending order. */
+    private LongStream takeHighest(Deque<SequenceSet.Range> ranges) {
+        LongStream.Builder batch = LongStream.builder();
+        for (long count = batchSize(); count > 0 && !ranges.isEmpty(); count--) {
+            SequenceSet.Range range = ranges.removeLast();
+            batch.add(range.last());
+            if (range.first() < range.last()) {
+                ranges.addLast(new SequenceSet.Range(range.first(), range.last() - 1));
+            }
+        }
+        return batch.build();
+    }
+
+    private long batchSize() {
+        return Math.max(1, Math.min(MAX_BATCH_MESSAGES, BYTES_IN_FLIGHT / maxPayload()));
+    }
+
+    /** Requests all of these messages at once. */
+    private List<RawMessage> findAll(LongStream sequences) throws QueryFault {
         var replies = new LinkedHashMap<ObjectNode, Future<Message>>();
-        for (long next = first.sequence() + 1; next < first.sequence() + count; next++) {
-            ObjectNode body = newBody().put("seq", next);
+        for (long sequence : sequences.toArray()) {
+            ObjectNode body = newBody().put("seq", sequence);
             replies.put(body, send("MSG.GET", body));
         }
-        var messages = new ArrayList<>(List.of(first));
+        var messages = new ArrayList<RawMessage>();
         for (var reply : replies.entrySet()) {
             toMessage(complete("MSG.GET", reply.getKey(), reply.getValue())).ifPresent(messages::add);
         }

@@ -32,6 +32,7 @@ import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.mirroring.ControlStreams;
 import io.stretchc.recovery.mirroring.KeptBackups;
+import io.stretchc.recovery.mirroring.MessageArchive;
 import io.stretchc.recovery.mirroring.Sites;
 import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StagePlans;
@@ -106,6 +107,7 @@ final class LiveSites implements Sites {
     }
 
     private final DemotionBackups backups;
+    private final MessageArchive archive;
     private final Set<StepId> checkedStages = new HashSet<>();
 
     LiveSites(Console console, Connection connection, MirroredFile file, SiteConnections connections, Writes writes) {
@@ -117,6 +119,8 @@ final class LiveSites implements Sites {
         this.writes = writes;
         this.directChanges = new DirectChanges(connections::cluster, console.clock());
         this.backups = new DemotionBackups(connections, console.clock(), writes.backupDirectory());
+        this.archive =
+                new LiveMessageArchive(console, connections, file.topology().name());
     }
 
     @Override
@@ -133,6 +137,11 @@ final class LiveSites implements Sites {
     @Override
     public ControlStreams control() {
         return new LiveControlStreams(history.connections(), directChanges);
+    }
+
+    @Override
+    public MessageArchive archive() {
+        return archive;
     }
 
     @Override

@@ -83,6 +83,16 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     }
 
     @Override
+    public Optional<StoredMessage> findFirst(SiteName site, StreamId stream, String filter) throws QueryFault {
+        return reader(site, stream).findNext(filter, 1);
+    }
+
+    @Override
+    public Optional<Set<String>> listSubjects(SiteName site, StreamId stream) throws QueryFault {
+        return reader(site, stream).countBySubject(ALL_SUBJECTS).map(Map::keySet);
+    }
+
+    @Override
     public Optional<StoredMessage> findAfter(SiteName site, StreamId stream, Instant time) throws QueryFault {
         return reader(site, stream).findSince(time.plusNanos(1));
     }

@@ -56,6 +56,23 @@ public final class Subjects {
         return Optional.of(String.join(".", common));
     }
 
+    /** Returns the narrowest pattern that covers both. */
+    public static String widen(String first, String second) {
+        List<String> firstTokens = tokens(first);
+        List<String> secondTokens = tokens(second);
+        int length = Math.min(firstTokens.size(), secondTokens.size());
+        var wide = new ArrayList<String>();
+        for (int i = 0; i < length; i++) {
+            wide.add(firstTokens.get(i).equals(secondTokens.get(i)) ? firstTokens.get(i) : "*");
+        }
+        if (firstTokens.size() != secondTokens.size()
+                || firstTokens.get(length - 1).equals(">")
+                || secondTokens.get(length - 1).equals(">")) {
+            wide.set(length - 1, ">");
+        }
+        return String.join(".", wide);
+    }
+
     /** Returns the first two subjects of a list that are in a relation, such as {@link #covers}. */
     public static Optional<List<String>> findPair(List<String> subjects, BiPredicate<String, String> relation) {
         for (int first = 0; first < subjects.size(); first++) {

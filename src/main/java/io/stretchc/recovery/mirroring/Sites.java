@@ -26,6 +26,8 @@ public interface Sites {
 
     ControlStreams control();
 
+    MessageArchive archive();
+
     /** Has the engine apply changes in the site of a stage, and returns when they are made. */
     void apply(Stage stage, StreamChanges changes) throws ApplyFailure, QueryFault, RecorderFault;
 

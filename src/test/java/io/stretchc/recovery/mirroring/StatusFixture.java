@@ -294,6 +294,16 @@ public final class StatusFixture implements StreamHistory {
     }
 
     @Override
+    public Optional<StoredMessage> findFirst(SiteName site, StreamId stream, String filter) throws QueryFault {
+        return findNext(site, stream, 1);
+    }
+
+    @Override
+    public Optional<Set<String>> listSubjects(SiteName site, StreamId stream) {
+        return Optional.empty();
+    }
+
+    @Override
     public Optional<StoredMessage> findAfter(SiteName site, StreamId stream, Instant time) throws QueryFault {
         return read(site, stream)
                 .filter(message -> message.time().isAfter(time))

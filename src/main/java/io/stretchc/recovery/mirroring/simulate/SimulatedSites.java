@@ -12,6 +12,7 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.mirroring.ControlStreams;
+import io.stretchc.recovery.mirroring.MessageArchive;
 import io.stretchc.recovery.mirroring.Sites;
 import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StreamChanges;
@@ -232,6 +233,30 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     @Override
     public void removeMessages(SiteName site, StreamId stream, SequenceSet unwanted, SequenceSet stored) {
         get(site, stream).messages.keySet().removeIf(unwanted::contains);
+    }
+
+    /** A simulated message has no content to save. */
+    @Override
+    public MessageArchive archive() {
+        return new MessageArchive() {
+            @Override
+            public Optional<Part> saveNewest(SiteName site, StreamId stream, SequenceSet messages, long minBytes) {
+                return Optional.empty();
+            }
+
+            @Override
+            public void announce(StreamId stream, List<Part> parts) {}
+        };
+    }
+
+    @Override
+    public Optional<StoredMessage> findFirst(SiteName site, StreamId stream, String filter) {
+        return findNext(site, stream, 1);
+    }
+
+    @Override
+    public Optional<Set<String>> listSubjects(SiteName site, StreamId stream) {
+        return Optional.empty();
     }
 
     /** A simulated message has no subject. */

@@ -20,6 +20,7 @@ import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.mirroring.sync.LateDeletions;
 import io.stretchc.recovery.mirroring.sync.MirrorObstacle;
 import io.stretchc.recovery.mirroring.sync.PossibleLosses;
+import io.stretchc.recovery.mirroring.sync.UnprovenDeletions;
 import io.stretchc.recovery.mirroring.tail.FormerOrigin;
 import io.stretchc.recovery.mirroring.tail.TailNames;
 import io.stretchc.recovery.mirroring.tail.TailSaving;
@@ -344,26 +345,39 @@ final class Demotion {
             SiteStream successor = context.state().find(primary, id).orElseThrow();
             long lastMirrored =
                     former.firstUnmirrored().orElse(former.stream().stored().lastSequence() + 1) - 1;
-            SequenceSet lost = new PossibleLosses(
+            PossibleLosses.Absences absences = new PossibleLosses(
                             context.state(), primary, successor, context.site(), former.stream(), sites.history())
                     .findBeforeFork(lastMirrored);
-            if (!lost.isEmpty()) {
-                var commands = new CliCommands(context.topology()
-                        .resolve(SiteView.ofServers(context.site()))
-                        .backbone());
-                throw ApplyFailure.refused(
-                        ApplyFailure.Reason.UNMIRRORED_MESSAGES,
-                        """
-                        stream `%s` was not replaced with a mirror: it may have the last copy of %s
-
-                        The primary `%s` lacks them, and nothing shows that clients deleted them there. If they are needed, \
-                        back up the stream with `%s`. Delete it with `%s`, then run this command again to resume.""",
-                        id,
-                        PossibleLosses.describe(lost),
-                        primary,
-                        commands.backUpStream(id, "backup-" + id.name()),
-                        commands.forStream(id, "rm"));
+            if (!absences.lost().isEmpty()) {
+                throw lastCopy(id, absences.lost(), "nothing shows that clients deleted them there");
             }
+            Optional<UnprovenDeletions.Unsaved> unsaved =
+                    new UnprovenDeletions(sites, primary, context.site(), id).save(absences.unproven());
+            if (unsaved.isPresent()) {
+                throw lastCopy(
+                        id,
+                        unsaved.get().messages(),
+                        "they could not be saved: " + unsaved.get().cause());
+            }
+        }
+
+        private ApplyFailure lastCopy(StreamId id, SequenceSet messages, String cause) {
+            var commands = new CliCommands(context.topology()
+                    .resolve(SiteView.ofServers(context.site()))
+                    .backbone());
+            return ApplyFailure.refused(
+                    ApplyFailure.Reason.UNMIRRORED_MESSAGES,
+                    """
+                    stream `%s` was not replaced with a mirror: it may have the last copy of %s
+
+                    The primary `%s` lacks them, and %s. If they are needed, \
+                    back up the stream with `%s`. Delete it with `%s`, then run this command again to resume.""",
+                    id,
+                    PossibleLosses.describe(messages),
+                    context.otherSite(),
+                    cause,
+                    commands.backUpStream(id, "backup-" + id.name()),
+                    commands.forStream(id, "rm"));
         }
 
         /**

@@ -19,6 +19,12 @@ public interface StreamHistory {
     /** Returns the first message from a sequence on. */
     Optional<StoredMessage> findNext(SiteName site, StreamId stream, long sequence) throws QueryFault;
 
+    /** Returns the oldest message that matches a filter. */
+    Optional<StoredMessage> findFirst(SiteName site, StreamId stream, String filter) throws QueryFault;
+
+    /** Returns the subjects of all messages; empty if there are too many for one response. */
+    Optional<Set<String>> listSubjects(SiteName site, StreamId stream) throws QueryFault;
+
     /** Returns the first message that was stored after a time. */
     Optional<StoredMessage> findAfter(SiteName site, StreamId stream, Instant time) throws QueryFault;
 

@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 /**
  * Removes from each mirror the messages that its origin has deleted, purged or discarded. nats-server mirrors only appended
  * messages. A message is removed only if the origin is known to have had it, and to have removed it from all its replicas.
- * {@link PossibleLosses} stay, and are recorded.
+ * {@link PossibleLosses} stay, and are recorded. {@link UnprovenDeletions} are saved first.
  */
 public final class Deletions {
     private final Sites sites;
@@ -38,17 +38,24 @@ public final class Deletions {
     /**
      * What the comparison of a mirror with its origin has found.
      *
+     * @param unproven those of the deleted messages that must be saved
      * @param mirrored all messages of the mirror, if any is deleted
      * @param update what it adds to the {@link LossRecord}
      */
     private record Comparison(
             StageContext.Pair pair,
             SequenceSet deleted,
+            SequenceSet unproven,
             SequenceSet mirrored,
             Optional<UnaryOperator<LossRecord>> update,
             Optional<MirrorObstacle> obstacle) {
+        static Comparison withoutDeletions(
+                StageContext.Pair pair, Optional<UnaryOperator<LossRecord>> update, Optional<MirrorObstacle> obstacle) {
+            return new Comparison(pair, SequenceSet.EMPTY, SequenceSet.EMPTY, SequenceSet.EMPTY, update, obstacle);
+        }
+
         static Comparison failed(StageContext.Pair pair, MirrorObstacle obstacle) {
-            return new Comparison(pair, SequenceSet.EMPTY, SequenceSet.EMPTY, Optional.empty(), Optional.of(obstacle));
+            return withoutDeletions(pair, Optional.empty(), Optional.of(obstacle));
         }
 
         static Comparison failed(StageContext.Pair pair, MirrorObstacle.Kind kind) {
@@ -119,10 +126,8 @@ public final class Deletions {
                 ? OptionalLong.empty()
                 : PossibleLosses.of(context, pair, history).searchForReusedSequence();
         if (reused.isPresent()) {
-            return new Comparison(
+            return Comparison.withoutDeletions(
                     pair,
-                    SequenceSet.EMPTY,
-                    SequenceSet.EMPTY,
                     Optional.of(record -> record.withReusedSequence(reused.getAsLong())),
                     Optional.of(MirrorObstacle.of(pair.origin().id(), MirrorObstacle.Kind.RECREATED)));
         }
@@ -131,7 +136,7 @@ public final class Deletions {
             Optional<UnaryOperator<LossRecord>> update = damage.isPresent()
                     ? Optional.empty()
                     : Optional.of(record -> asCompared(record, pair, SequenceSet.EMPTY));
-            return new Comparison(pair, SequenceSet.EMPTY, SequenceSet.EMPTY, update, Optional.empty());
+            return Comparison.withoutDeletions(pair, update, Optional.empty());
         }
         if (damage.isEmpty()) {
             return compareSequences(pair, losses);
@@ -147,12 +152,8 @@ public final class Deletions {
         SequenceSet mirrored = history.readSequences(context.site(), id).stored();
         SequenceSet absent =
                 mirrored.minus(history.readSequences(context.otherSite(), id).stored());
-        return new Comparison(
-                pair,
-                SequenceSet.EMPTY,
-                SequenceSet.EMPTY,
-                Optional.of(record -> record.withAlsoKept(absent)),
-                Optional.of(damage));
+        return Comparison.withoutDeletions(
+                pair, Optional.of(record -> record.withAlsoKept(absent)), Optional.of(damage));
     }
 
     /**
@@ -187,9 +188,10 @@ public final class Deletions {
         if (!absent.isEmpty() && !new MirrorLineage(context, history).isContinuous(pair)) {
             return Comparison.failed(pair, MirrorObstacle.Kind.RECREATED);
         }
-        SequenceSet kept = losses == Losses.KEEP
+        PossibleLosses.Absences absences = losses == Losses.KEEP
                 ? PossibleLosses.of(context, pair, history).among(absent, origin)
-                : SequenceSet.EMPTY;
+                : PossibleLosses.Absences.NONE;
+        SequenceSet kept = absences.lost();
         Optional<MirrorObstacle> missing = new MissingMessages(
                         context.otherSite(), pair.origin(), context.site(), pair.mirror(), history)
                 .findFirst(origin, mirror)
@@ -200,6 +202,7 @@ public final class Deletions {
         return new Comparison(
                 pair,
                 absent.minus(kept),
+                absences.unproven(),
                 mirror.stored(),
                 Optional.of(update),
                 MirrorObstacle.ofPossibleLosses(id, kept).or(() -> missing));
@@ -227,22 +230,29 @@ public final class Deletions {
                     context.otherSite().text()));
         }
         try {
-            Optional<MirrorObstacle> failure = remove(id, found);
+            Optional<UnprovenDeletions.Unsaved> unsaved =
+                    new UnprovenDeletions(sites, context.otherSite(), context.site(), id).save(found.unproven());
+            SequenceSet removable =
+                    unsaved.map(left -> found.deleted().minus(left.messages())).orElse(found.deleted());
+            Optional<MirrorObstacle> failure = remove(id, removable, found.mirrored());
             if (found.update().isPresent() && !context.isUndecided()) {
                 updateRecord(id, found.update().get());
             }
-            return failure.or(found::obstacle);
+            // In a stream with deny_delete, a message that stays also keeps the later ones of its subject.
+            return unsaved.isPresent()
+                    ? found.obstacle().or(() -> Optional.of(MirrorObstacle.ofUnsaved(id, unsaved.get())))
+                    : failure.or(found::obstacle);
         } catch (QueryFault e) {
             return Optional.of(MirrorObstacle.ofFault(id, e));
         }
     }
 
-    private Optional<MirrorObstacle> remove(StreamId id, Comparison found) throws QueryFault {
-        if (found.deleted().isEmpty()) {
+    private Optional<MirrorObstacle> remove(StreamId id, SequenceSet deleted, SequenceSet mirrored) throws QueryFault {
+        if (deleted.isEmpty()) {
             return Optional.empty();
         }
-        sites.removeMessages(context.site(), id, found.deleted(), found.mirrored());
-        SequenceSet left = history.readSequences(context.site(), id).stored().intersect(found.deleted());
+        sites.removeMessages(context.site(), id, deleted, mirrored);
+        SequenceSet left = history.readSequences(context.site(), id).stored().intersect(deleted);
         return left.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new MirrorObstacle(id, MirrorObstacle.Kind.NOT_REMOVED, Long.toString(left.first())));

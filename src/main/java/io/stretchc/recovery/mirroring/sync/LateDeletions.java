@@ -63,12 +63,27 @@ public record LateDeletions(Sites sites, StageContext context) {
         if (damage.isPresent()) {
             return damage.map(MirrorObstacle::describe);
         }
-        SequenceSet kept = new PossibleLosses(context.state(), context.site(), former, primary, successor, history)
+        PossibleLosses.Absences absences = new PossibleLosses(
+                        context.state(), context.site(), former, primary, successor, history)
                 .among(absent, left);
-        if (!kept.equals(absent)) {
-            remove(former.id(), absent.minus(kept), stored);
+        Optional<UnprovenDeletions.Unsaved> unsaved =
+                new UnprovenDeletions(sites, context.site(), primary, former.id()).save(absences.unproven());
+        if (unsaved.isPresent()) {
+            throw QueryFault.lost(Messages.format(
+                    """
+                    site `%s` still has %s of `%s` that clients deleted during the switchover: %s
+
+                    That may be their last copy, so they must be saved first. %s""",
+                    primary,
+                    PossibleLosses.describe(unsaved.get().messages()),
+                    former.id(),
+                    unsaved.get().cause(),
+                    UnprovenDeletions.Unsaved.REMEDY));
         }
-        return MirrorObstacle.ofPossibleLosses(former.id(), kept).map(MirrorObstacle::describe);
+        if (!absences.lost().equals(absent)) {
+            remove(former.id(), absent.minus(absences.lost()), stored);
+        }
+        return MirrorObstacle.ofPossibleLosses(former.id(), absences.lost()).map(MirrorObstacle::describe);
     }
 
     private void remove(StreamId id, SequenceSet deleted, SequenceSet stored) throws QueryFault {

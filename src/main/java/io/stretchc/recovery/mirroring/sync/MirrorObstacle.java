@@ -28,6 +28,7 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         LEADER_DAMAGED,
         RECREATED,
         ORIGIN_MAY_HAVE_LOST,
+        NOT_SAVED,
         NOT_REMOVED,
         LACKS_MESSAGE
     }
@@ -48,6 +49,15 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         return messages.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new MirrorObstacle(stream, Kind.ORIGIN_MAY_HAVE_LOST, PossibleLosses.describe(messages)));
+    }
+
+    static MirrorObstacle ofUnsaved(StreamId stream, UnprovenDeletions.Unsaved unsaved) {
+        return new MirrorObstacle(
+                stream,
+                Kind.NOT_SAVED,
+                Messages.format(
+                        "%s that the origin of `%s` lacks could not be saved: %s",
+                        PossibleLosses.describe(unsaved.messages()), stream, unsaved.cause()));
     }
 
     /** What a leader reports is evidence only if its followers agree. Both streams need a leader. */
@@ -73,7 +83,7 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
     public boolean isTemporary() {
         return switch (kind) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED, NOT_REMOVED -> true;
-            case FOLLOWER_DAMAGED, LEADER_DAMAGED, RECREATED, ORIGIN_MAY_HAVE_LOST, LACKS_MESSAGE -> false;
+            case FOLLOWER_DAMAGED, LEADER_DAMAGED, RECREATED, ORIGIN_MAY_HAVE_LOST, NOT_SAVED, LACKS_MESSAGE -> false;
         };
     }
 
@@ -102,6 +112,7 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
                         stream);
             case ORIGIN_MAY_HAVE_LOST ->
                 Messages.format("the origin of `%s` lacks %s, which it may have lost", stream, detail);
+            case NOT_SAVED -> detail;
             case NOT_REMOVED -> Messages.format("the mirror of `%s` has not removed message %s", stream, detail);
             case LACKS_MESSAGE ->
                 Messages.format("the mirror of `%s` lacks message %s, and will not fetch it again", stream, detail);
@@ -125,6 +136,10 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
                         commands.backUpStream(stream, "backup-" + stream.name()),
                         mirrors.otherSite(),
                         DisplayedArgument.quote(stream.path()));
+            case NOT_SAVED ->
+                Messages.format("""
+                        The mirror may have their last copy, so it keeps them. %s To remove them without a copy, run \
+                        `checkpoint` with `--confirm-deleted %s`.""", UnprovenDeletions.Unsaved.REMEDY, DisplayedArgument.quote(stream.path()));
             case RECREATED, NOT_REMOVED, LACKS_MESSAGE ->
                 Messages.format(
                         "Back up what you need of the mirror, and delete it with `%s`. Then run `plan`, which copies the stream again.",

@@ -27,7 +27,8 @@ import java.util.stream.LongStream;
  *
  * <p>A server reports what its store loses only while it leads. It forgets that when it stops, may not notice what was lost
  * while it was down, and takes over the gaps of a leader when it catches up. So an absent message counts as deleted only if
- * a witness has had it without interruption, or if a limit would have removed it anyway.
+ * a witness has had it without interruption, or if a limit would have removed it anyway. A store can also lose the end of a
+ * block without a report, so what only one store witnesses is among the {@link UnprovenDeletions}.
  */
 public record PossibleLosses(
         MirroredState state,
@@ -41,6 +42,9 @@ public record PossibleLosses(
 
     /** So many sequences are compared at a time, which bounds the memory. */
     private static final long WINDOW = 100_000;
+
+    /** To save so many holds up a switchover less than to list the stream for what has superseded them. */
+    private static final long FEW_MESSAGES = 256;
 
     static PossibleLosses of(StageContext mirrors, StageContext.Pair pair, StreamHistory history) {
         return new PossibleLosses(
@@ -56,13 +60,36 @@ public record PossibleLosses(
                         messages.size(), messages.first(), messages.last());
     }
 
+    /**
+     * Two kinds of the messages that only the copy has. All others may be removed at once.
+     *
+     * @param lost those that the origin may have lost, which must stay
+     * @param unproven those that count as deleted, but must be saved before their removal
+     */
+    public record Absences(SequenceSet lost, SequenceSet unproven) {
+        static final Absences NONE = new Absences(SequenceSet.EMPTY, SequenceSet.EMPTY);
+    }
+
+    /**
+     * What the witnesses say.
+     *
+     * @param deleted the messages that count as deleted only because of them
+     * @param report the listing of the origin that they rely on
+     */
+    private record Testimony(SequenceSet lost, SequenceSet deleted, StoredSequences report) {}
+
     /** Returns those of a former primary, whose messages after this sequence the origin never had. */
-    public SequenceSet findBeforeFork(long lastMirrored) throws QueryFault {
+    public Absences findBeforeFork(long lastMirrored) throws QueryFault {
         if (isRuledOutByCounts()) {
-            return SequenceSet.EMPTY;
+            return Absences.NONE;
         }
         SequenceSet shared = history.readSequences(copySite, id()).stored().upTo(lastMirrored);
-        return shared.isEmpty() ? shared : findIn(shared, OptionalLong.of(shared.last()));
+        if (shared.isEmpty()) {
+            return Absences.NONE;
+        }
+        OptionalLong lastShared = OptionalLong.of(shared.last());
+        Testimony testimony = findIn(shared, lastShared);
+        return new Absences(testimony.lost(), withoutSuperseded(findWithoutRedundancy(testimony), lastShared));
     }
 
     /** Returns those of a mirror. It lists the sequences of both streams, unless their counts make that needless. */
@@ -71,7 +98,8 @@ public record PossibleLosses(
             return SequenceSet.EMPTY;
         }
         SequenceSet copied = history.readSequences(copySite, id()).stored();
-        return findIn(copied.upTo(copy.stored().lastSequence()), OptionalLong.empty());
+        return findIn(copied.upTo(copy.stored().lastSequence()), OptionalLong.empty())
+                .lost();
     }
 
     private boolean isRuledOutByCounts() {
@@ -79,24 +107,58 @@ public record PossibleLosses(
                 || origin.stored().hasAllFrom(copy.stored().startSequence());
     }
 
-    private SequenceSet findIn(SequenceSet copied, OptionalLong lastShared) throws QueryFault {
+    private Testimony findIn(SequenceSet copied, OptionalLong lastShared) throws QueryFault {
         StoredSequences original = history.readSequences(originSite, id());
-        return among(copied.upTo(original.lastSequence()).minus(original.stored()), original, lastShared);
+        return askWitnesses(copied.upTo(original.lastSequence()).minus(original.stored()), original, lastShared);
     }
 
-    /** Returns those of these messages that the origin may have lost. The copy has the newest messages. */
-    SequenceSet among(SequenceSet absent, StoredSequences original) throws QueryFault {
-        return among(absent, original, OptionalLong.empty());
+    /** Judges messages that the origin lacks. The copy has the newest messages. */
+    Absences among(SequenceSet absent, StoredSequences original) throws QueryFault {
+        Testimony testimony = askWitnesses(absent, original, OptionalLong.empty());
+        SequenceSet unproven = findWithoutRedundancy(testimony);
+        boolean areWritesPaused = origin.isParked() && copy.isMirror();
+        return new Absences(
+                testimony.lost(),
+                areWritesPaused && unproven.size() <= FEW_MESSAGES
+                        ? unproven
+                        : withoutSuperseded(unproven, OptionalLong.empty()));
     }
 
-    private SequenceSet among(SequenceSet absent, StoredSequences original, OptionalLong lastShared) throws QueryFault {
-        if (absent.isEmpty()) {
-            return absent;
+    /**
+     * Followers show what their leader has lost, unless they have copied that loss from it. Its report shows it then, if it
+     * still leads. Memory loses nothing while its server runs.
+     */
+    private SequenceSet findWithoutRedundancy(Testimony testimony) throws QueryFault {
+        SequenceSet deleted = testimony.deleted();
+        if (deleted.isEmpty() || origin.isInMemory()) {
+            return SequenceSet.EMPTY;
         }
-        var limits = new ObsoleteMessages(originSite, origin, copySite, copy, history);
+        return processes().ids().size() > 1
+                ? deleted.minus(findWitnessedByLeader(deleted, testimony.report()))
+                : deleted;
+    }
+
+    private SequenceSet withoutSuperseded(SequenceSet messages, OptionalLong lastShared) {
+        try {
+            return messages.minus(limits().findSuperseded(messages, lastShared));
+        } catch (QueryFault e) {
+            return messages; // A store can have too many objects to list. What is not known to be obsolete is saved.
+        }
+    }
+
+    private ObsoleteMessages limits() {
+        return new ObsoleteMessages(originSite, origin, copySite, copy, history);
+    }
+
+    private Testimony askWitnesses(SequenceSet absent, StoredSequences original, OptionalLong lastShared)
+            throws QueryFault {
+        if (absent.isEmpty()) {
+            return new Testimony(absent, absent, original);
+        }
+        ObsoleteMessages limits = limits();
         SequenceSet needed = absent.minus(limits.findBeyondStreamLimits(absent, original));
         if (needed.isEmpty()) {
-            return needed;
+            return new Testimony(needed, needed, original);
         }
         LossRecord record = readRecord();
         boolean isUnchanged = LossRecord.isUnchanged(state, originSite, id(), history);
@@ -110,12 +172,14 @@ public record PossibleLosses(
                 isUnchanged ? findWitnessedByReplicas(unrecorded, report) : findWitnessedByLeader(unrecorded, report);
         SequenceSet possible = needed.minus(deleted);
         try {
-            return possible.minus(limits.findSuperseded(unreported.minus(deleted), lastShared));
+            return new Testimony(
+                    possible.minus(limits.findSuperseded(unreported.minus(deleted), lastShared)), deleted, report);
         } catch (QueryFault e) {
             if (!deleted.equals(unrecorded)) {
                 throw e;
             }
-            return possible; // All were recorded or reported, and a failed attempt to release them must not hide that.
+            // All were recorded or reported, and a failed attempt to release them must not hide that.
+            return new Testimony(possible, deleted, report);
         }
     }
 

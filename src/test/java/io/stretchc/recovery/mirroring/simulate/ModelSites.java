@@ -6,11 +6,13 @@ import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.mirroring.ControlStreams;
 import io.stretchc.recovery.mirroring.Ledger;
+import io.stretchc.recovery.mirroring.MessageArchive;
 import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StreamChanges;
 import io.stretchc.recovery.mirroring.state.MirroredState;
@@ -107,6 +109,12 @@ public class ModelSites extends SimulatedSites {
 
     /** Whether records and guards cannot be saved. */
     public boolean rejectsControlWrites;
+
+    /** The sequences that were saved from each site before their removal. */
+    public final Map<SiteName, Set<Long>> archived = new TreeMap<>();
+
+    /** How many further messages the archive takes. */
+    public int roomInArchive = Integer.MAX_VALUE;
 
     /** The steps that the servers refuse. */
     public Predicate<StreamAction> rejects = action -> false;
@@ -315,15 +323,15 @@ public class ModelSites extends SimulatedSites {
         duringListing.accept(site);
         for (long sequence : sequences) {
             Optional.ofNullable(get(site, id).messages.get(sequence))
-                    .ifPresent(message -> action.accept(
-                            new StoredMessage(sequence, subjects.getOrDefault(message, ""), message, null)));
+                    .ifPresent(
+                            message -> action.accept(new StoredMessage(sequence, subjectOf(message), message, null)));
         }
     }
 
     @Override
     public boolean hasMessagesAfter(SiteName site, StreamId id, String subject, long sequence, long count) {
         return get(site, id).messages.tailMap(sequence, false).values().stream()
-                        .filter(message -> subjects.getOrDefault(message, "").equals(subject))
+                        .filter(message -> subjectOf(message).equals(subject))
                         .count()
                 >= count;
     }
@@ -405,6 +413,45 @@ public class ModelSites extends SimulatedSites {
         if (!ignoresRemovals) {
             super.removeMessages(site, stream, unwanted, stored);
         }
+    }
+
+    /** Each message takes 1 MiB. */
+    @Override
+    public MessageArchive archive() {
+        return new MessageArchive() {
+            @Override
+            public Optional<Part> saveNewest(SiteName site, StreamId id, SequenceSet messages, long minBytes)
+                    throws Unwritable {
+                var newest = new TreeMap<Long, String>();
+                get(site, id).messages.descendingMap().entrySet().stream()
+                        .filter(message -> messages.contains(message.getKey()))
+                        .limit(minBytes >> 20)
+                        .forEach(message -> newest.put(message.getKey(), subjectOf(message.getValue())));
+                if (newest.size() > roomInArchive) {
+                    throw new Unwritable("the disk is full");
+                }
+                roomInArchive -= newest.size();
+                archived.computeIfAbsent(site, absent -> new TreeSet<>()).addAll(newest.keySet());
+                return Optional.ofNullable(newest.firstEntry())
+                        .map(first -> new Part(first.getKey(), newest.size(), Set.copyOf(newest.values()), "file"));
+            }
+
+            @Override
+            public void announce(StreamId stream, List<Part> parts) {}
+        };
+    }
+
+    @Override
+    public Optional<StoredMessage> findFirst(SiteName site, StreamId id, String filter) {
+        return get(site, id).messages.entrySet().stream()
+                .map(message ->
+                        new StoredMessage(message.getKey(), subjectOf(message.getValue()), message.getValue(), null))
+                .filter(message -> Subjects.covers(filter, message.subject()))
+                .findFirst();
+    }
+
+    private String subjectOf(Instant message) {
+        return subjects.getOrDefault(message, "");
     }
 
     @Override

@@ -336,6 +336,23 @@ class PossibleLossesTest {
         assertThat(sequencesIn(EAST)).containsExactly(1L, 3L, 4L, 5L);
     }
 
+    @Test
+    void failbackReplacesAStreamOnlyWhenWhatThePrimaryLacksIsSaved() throws StretchcException {
+        failOverWithAnUnmirroredMessage();
+        sites.deleteMessages(WEST, 2);
+        sites.roomInArchive = 0;
+        ModelOperator.Saved failback = operator.plan();
+
+        assertThatThrownBy(() -> operator.apply(failback)).hasMessageContaining("the disk is full");
+        assertThat(sequencesIn(EAST)).contains(2L);
+
+        sites.roomInArchive = 1;
+        operator.apply(failback);
+
+        assertThat(sequencesIn(EAST)).doesNotContain(2L);
+        assertThat(sites.archived).isEqualTo(Map.of(EAST, Set.of(2L)));
+    }
+
     private void failOverWithAnUnmirroredMessage() throws StretchcException {
         mirrorFiveMessages();
         sites.restart(WEST);
