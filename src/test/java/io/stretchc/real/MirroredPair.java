@@ -154,6 +154,15 @@ public final class MirroredPair implements AutoCloseable {
         awaitJetStream(site);
     }
 
+    /** Restarts a server without one block file of a stream in the account {@code APP}. */
+    public void restartWithoutBlock(String site, String server, String stream, int block) throws IOException {
+        RealCluster servers = Objects.requireNonNull(running.get(site));
+        servers.shutDown(server);
+        Files.delete(home.resolve("data/%s/jetstream/APP/streams/%s/msgs/%d.blk".formatted(server, stream, block)));
+        servers.start("servers/" + server + ".conf");
+        awaitJetStream(site);
+    }
+
     public void setPrimary(String site) throws IOException {
         Path file = home.resolve("t.yaml");
         Files.writeString(file, Files.readString(file).replaceFirst("primary: \\w+", "primary: " + site));
@@ -176,20 +185,38 @@ public final class MirroredPair implements AutoCloseable {
         return planAndApply(List.of("--lost", lost), List.of("--attest-lost", lost, "--reason", "killed"));
     }
 
+    /** Plans, and returns the run of {@code apply}, whatever its result. */
+    public CommandRun tryNextPlan() throws IOException {
+        String file = newPlanFile();
+        plan(file, List.of());
+        return apply(file, List.of());
+    }
+
     private CommandRun planAndApply(List<String> planOptions, List<String> applyOptions) throws IOException {
-        String file =
-                Files.createTempDirectory(home, "plan").resolve("plan.yaml").toString();
-        CommandRun plan =
-                run("plan", Lists.concat(planOptions, List.of("-o", file)).toArray(String[]::new));
+        String file = newPlanFile();
+        CommandRun plan = plan(file, planOptions);
+        CommandRun apply = apply(file, applyOptions);
+        assertThat(apply.code()).as("%s", apply).isZero();
+        return plan;
+    }
+
+    private String newPlanFile() throws IOException {
+        return Files.createTempDirectory(home, "plan").resolve("plan.yaml").toString();
+    }
+
+    @CanIgnoreReturnValue
+    private CommandRun plan(String file, List<String> options) {
+        CommandRun plan = run("plan", Lists.concat(options, List.of("-o", file)).toArray(String[]::new));
         assertThat(plan.code()).as("%s", plan).isZero();
+        return plan;
+    }
+
+    private CommandRun apply(String file, List<String> options) throws IOException {
         String id = new Yaml()
                 .<Map<String, String>>load(Files.readString(Path.of(file)))
                 .get("id");
-        CommandRun apply = stretchc(Lists.concat(
-                List.of("apply", file, "--topology", home.resolve("t.yaml").toString(), "--approve", id),
-                applyOptions));
-        assertThat(apply.code()).as("%s", apply).isZero();
-        return plan;
+        return stretchc(Lists.concat(
+                List.of("apply", file, "--topology", home.resolve("t.yaml").toString(), "--approve", id), options));
     }
 
     private CommandRun stretchc(List<String> arguments) {
