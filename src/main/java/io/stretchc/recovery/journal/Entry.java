@@ -166,6 +166,32 @@ public sealed interface Entry {
             @JsonProperty("consumer") String consumer) implements Entry {}
 
     /**
+     * A repair is about to change the replicas of these consumers, or has lost their positions. Until {@link PositionsKept}
+     * follows, every run has to compare each consumer with its latest entry.
+     */
+    @JsonTypeName("positions")
+    record Positions(
+            @JsonProperty("at") Instant at,
+            StreamId stream,
+            @JsonProperty("positions") List<ConsumerPosition> positions)
+            implements Entry {
+        /** Keeps an entry far below the limit for a line of the journal. */
+        private static final int MAX_CONSUMERS = 1_000;
+
+        /** Returns no entry if there are no positions. */
+        public static List<Entry> divide(Instant at, StreamId stream, List<ConsumerPosition> all) {
+            return IntStream.iterate(0, first -> first < all.size(), first -> first + MAX_CONSUMERS)
+                    .<Entry>mapToObj(first ->
+                            new Positions(at, stream, all.subList(first, Math.min(all.size(), first + MAX_CONSUMERS))))
+                    .toList();
+        }
+    }
+
+    /** The consumers of a stream have kept their recorded {@link Positions}. */
+    @JsonTypeName("positions_kept")
+    record PositionsKept(@JsonProperty("at") Instant at, StreamId stream) implements Entry {}
+
+    /**
      * A client has deleted a durable consumer of a stream that the plan moves or scales.
      *
      * @param created its time of creation, by which a later run knows it if it has come back

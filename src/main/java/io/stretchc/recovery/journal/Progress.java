@@ -35,6 +35,8 @@ public final class Progress {
     private final Map<StepId, Set<RepairKind>> repairsByStep = new HashMap<>();
     private final SortedMap<StreamId, Entry.StreamAbandoned> abandonedStreams = new TreeMap<>();
 
+    private final SortedMap<StreamId, SortedMap<String, ConsumerPosition>> positions = new TreeMap<>();
+
     private final Set<ConsumerDeletion> deletionsOfThisRun = new LinkedHashSet<>();
     private final Set<ConsumerDeletion> deletionsOfEarlierRuns = new LinkedHashSet<>();
 
@@ -96,12 +98,27 @@ public final class Progress {
             addSuccessor(successor);
         }
         trackServers(entry);
+        trackPositions(entry);
         if (entry instanceof Entry.Run) {
             runs++;
             deletionsOfEarlierRuns.addAll(deletionsOfThisRun);
             deletionsOfThisRun.clear();
             incompleteSuccessor.setLength(0);
             last.keySet().removeAll(Set.of(Stopped.class, Entry.Finished.class));
+        }
+    }
+
+    /** A run that finishes has reported the lost positions, so a later one only checks whether they are still lost. */
+    private void trackPositions(Entry entry) {
+        if (entry instanceof Entry.Positions recorded) {
+            Map<String, ConsumerPosition> byName = positions.computeIfAbsent(recorded.stream(), id -> new TreeMap<>());
+            recorded.positions().forEach(position -> byName.put(position.consumer(), position));
+        }
+        if (entry instanceof Entry.PositionsKept kept) {
+            positions.remove(kept.stream());
+        }
+        if (entry instanceof Entry.Finished) {
+            positions.values().forEach(byName -> byName.replaceAll((name, position) -> position.withFellTo(null)));
         }
     }
 
@@ -176,6 +193,16 @@ public final class Progress {
     /** The consumers whose repair was begun and not finished. */
     public List<Entry.ConsumerSaved> unrestoredConsumers() {
         return List.copyOf(savedConsumers);
+    }
+
+    /** The streams that have {@link #positionsOf positions to compare}. */
+    public List<StreamId> streamsWithPositions() {
+        return List.copyOf(positions.keySet());
+    }
+
+    /** The positions that consumers of a stream had before a repair, until they are known to be kept. */
+    public List<ConsumerPosition> positionsOf(StreamId stream) {
+        return List.copyOf(positions.getOrDefault(stream, new TreeMap<>()).values());
     }
 
     /** Returns whether this run has recorded the deletion. */

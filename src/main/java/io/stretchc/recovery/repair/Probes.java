@@ -6,7 +6,9 @@ import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Map;
@@ -82,4 +84,10 @@ public interface Probes {
 
     /** Returns a consumer that a repair has deleted, and has yet to create again. */
     Optional<String> findDeletedConsumer(StreamId stream, ClusterSnapshot snapshot);
+
+    /** Returns whether a consumer that concerns the step seems to have lost its position in a repair, and may get it back. */
+    boolean hasUndecidedPosition(Step step, ClusterSnapshot snapshot);
+
+    /** Returns the resets that give such consumers their positions back. */
+    List<ResetConsumer> findConsumerResets(Step step, ClusterSnapshot snapshot);
 }

@@ -7,6 +7,7 @@ import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.JournalCodec.Defect;
 import io.stretchc.recovery.codec.JournalCodec.Reading;
+import io.stretchc.recovery.journal.ConsumerPosition;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.steps.StepId;
@@ -41,6 +42,11 @@ class JournalCodecTest {
             new Entry.Send(AT, STEP),
             new Entry.ConsumerSaved(AT, new StreamId("APP", "foo"), "dur", "{\"num_replicas\":3}"),
             new Entry.ConsumerRestored(AT, new StreamId("APP", "foo"), "dur"),
+            new Entry.Positions(
+                    AT,
+                    new StreamId("APP", "foo"),
+                    List.of(new ConsumerPosition("dur", 7, 0, AT, null), new ConsumerPosition("lost", 7, 5, AT, 0L))),
+            new Entry.PositionsKept(AT, new StreamId("APP", "foo")),
             new Entry.Stopped(AT, null, "why", 4),
             new Entry.Stopped(AT, STEP, "why", 5),
             new Entry.Finished(AT, 1200, 30, List.of("IV203 foo")));

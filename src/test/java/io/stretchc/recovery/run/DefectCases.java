@@ -38,6 +38,7 @@ final class DefectCases {
                     case "MoveToLostServers" -> needing("cancel_move");
                     case "BlockedTenantMove" -> BlockedTenantMoveTest.runWithOneBlockedMove();
                     case "UnrestoredConsumer" -> unrestoredConsumer();
+                    case "RewoundConsumer" -> PositionCheckTest.runWithRewind("2.14.10");
                     case "LostConsumer" -> needing("recreate_consumer");
                     case "UnrecordedTerm" -> needing("reelect_leader");
                     case "MissingReplica" -> needing("rescale_stream");

@@ -27,6 +27,7 @@ public final class Defects {
             new MoveToLostServers(),
             new BlockedTenantMove(),
             new UnrestoredConsumer(),
+            new RewoundConsumer(),
             new LostConsumer(),
             new UnrecordedTerm(),
             new MissingReplica(),

@@ -6,6 +6,7 @@ import io.stretchc.recovery.repair.Treatment;
 final class Treatments {
     static final String RESCALING = "scale down and up";
     static final String CANCELLATION = "cancel moves";
+    static final String FINISH = "finish an interrupted repair";
 
     static final Treatment ELECT = Treatment.of("trigger a leader election", "elect leaders");
     static final Treatment RESCALE = Treatment.of("scale a stream or consumer down and up again", RESCALING);

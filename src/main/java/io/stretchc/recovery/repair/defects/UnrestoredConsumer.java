@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 final class UnrestoredConsumer extends Defect {
     UnrestoredConsumer() {
-        super("rescale_consumer", "finish an interrupted repair", Duration.ZERO);
+        super("rescale_consumer", Treatments.FINISH, Duration.ZERO);
     }
 
     @Override

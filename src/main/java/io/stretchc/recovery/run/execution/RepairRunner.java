@@ -126,9 +126,10 @@ final class RepairRunner {
         return !isInFlightOrAwaitingEffect() && watches.stream().noneMatch(watch -> watch.detector.delaysCall());
     }
 
-    /** Returns whether a repair is in flight or half done. */
+    /** Returns whether a repair is in flight or half done, or its effect on the positions of consumers may not show yet. */
     boolean hasUnfinishedRepair(ClusterSnapshot snapshot) {
         return status().isInFlight()
+                || (isInFlightOrAwaitingEffect() && session.positionCheck.concerns(watched.step()))
                 || watches.stream()
                         .anyMatch(watch -> (watch.detector.isSettling(snapshot) && !watch.isWithheld())
                                 || watch.detector.findCompletion(snapshot).isPresent());
@@ -291,7 +292,10 @@ final class RepairRunner {
         }
         restartDelays();
         watch.detector.beforeRemedy(remedy);
-        remedy.actions().forEach(action -> session.formerPeers.record(action, snapshot));
+        for (Action action : remedy.actions()) {
+            session.formerPeers.record(action, snapshot);
+            session.positionCheck.record(action, snapshot);
+        }
         Step step = stepOf(remedy);
         var origin = new CallTracker.RepairOrigin(
                 watch.defect.kind(),

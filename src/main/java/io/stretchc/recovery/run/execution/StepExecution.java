@@ -153,6 +153,7 @@ public final class StepExecution {
                 finish(How.DELETED);
                 return;
             }
+            session.positionCheck.observe(step, snapshot);
             if (state == ExecutionState.NEW) {
                 conditions.startAt(snapshot);
                 requireRestartProof(snapshot);
@@ -323,6 +324,7 @@ public final class StepExecution {
         if (difference.isPresent()) {
             session.note(step, difference.get());
         }
+        session.positionCheck.release(step, snapshot);
         finish(howResultCameAbout());
     }
 
@@ -507,6 +509,7 @@ public final class StepExecution {
             current.addAll(new ReturnedConsumers(session).findViolations(snapshot));
             current.addAll(remainingDefects.findViolations(snapshot));
         }
+        current.addAll(session.positionCheck.findViolations(step, snapshot));
         session.poller.recordActivity();
         session.dependentStreams
                 .findUnmetConditions(step.action(), snapshot)
@@ -567,6 +570,7 @@ public final class StepExecution {
         for (String warning : warnings) {
             session.note(step, warning);
         }
+        session.positionCheck.release(step, snapshot);
         finish(How.SEEN);
     }
 

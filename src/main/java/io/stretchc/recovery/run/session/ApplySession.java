@@ -72,6 +72,7 @@ public final class ApplySession {
     public final DeletedStreams deletedStreams;
     public final HaltWatch haltWatch;
     final ConsumerRepairs consumerRepairs;
+    public final PositionCheck positionCheck;
     public final ClusterPoller poller;
     public final CopyVerification copies;
     final TagPropagation tagPropagation;
@@ -128,6 +129,7 @@ public final class ApplySession {
                 new DeletedStreams(setup.plan(), setup.cluster(), setup.clock(), permanentlyLostServers());
         this.haltWatch = haltWatch;
         this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.clock(), progress);
+        this.positionCheck = new PositionCheck(this);
         for (Step step : plan().steps()) {
             StreamId stream = step.action().stream();
             if (stream != null && step.action().is(MOVES_LEADER)) {

@@ -19,7 +19,9 @@ import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.ElapsedTimer;
 import io.stretchc.recovery.run.calls.JetStreamApi;
 import io.stretchc.recovery.run.schedule.ChainQueue;
+import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.RepairAction.RepeatConsumerDeletion;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -211,5 +213,15 @@ final class ClusterProbes implements Probes {
     @Override
     public Optional<String> findDeletedConsumer(StreamId stream, ClusterSnapshot snapshot) {
         return session.consumerRepairs.findDeleted(stream, snapshot);
+    }
+
+    @Override
+    public boolean hasUndecidedPosition(Step step, ClusterSnapshot snapshot) {
+        return session.positionCheck.isUndecided(step, snapshot);
+    }
+
+    @Override
+    public List<ResetConsumer> findConsumerResets(Step step, ClusterSnapshot snapshot) {
+        return session.positionCheck.findResets(step, snapshot);
     }
 }

@@ -1,0 +1,55 @@
+package io.stretchc.recovery.repair.defects;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.repair.Defect;
+import io.stretchc.recovery.repair.Detector;
+import io.stretchc.recovery.repair.Repair;
+import io.stretchc.recovery.repair.RepairSite;
+import io.stretchc.recovery.steps.Step;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A repair has left a consumer with a stale or empty replica, so that its ack floor went back. Where the server can reset
+ * the consumer, the repair ends with that. The verification reports every other lost position.
+ */
+final class RewoundConsumer extends Defect {
+    RewoundConsumer() {
+        super(StuckConsumerGroup.WIRE_NAME, Treatments.FINISH, Duration.ZERO);
+    }
+
+    @Override
+    public boolean appliesTo(Plan plan, Step step) {
+        return Scopes.isVerification(step) || Scopes.isWait(plan, step);
+    }
+
+    @Override
+    public boolean isBestEffort() {
+        return true;
+    }
+
+    @Override
+    public Detector watch(RepairSite site) {
+        return new Detector() {
+            @Override
+            public List<Repair> detect(ClusterSnapshot snapshot) {
+                return Repair.ofAny(
+                                "a repair has set the ack floor of a consumer back",
+                                site.probes().findConsumerResets(site.step(), snapshot))
+                        .stream()
+                        .toList();
+            }
+
+            @Override
+            public boolean isSettling(ClusterSnapshot snapshot) {
+                return site.probes().hasUndecidedPosition(site.step(), snapshot);
+            }
+
+            @Override
+            public boolean outlastsWithholding() {
+                return true;
+            }
+        };
+    }
+}
