@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.cluster.snapshot.HaltedStream;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -105,6 +106,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 && decisions.restarts().isEmpty()
                 && decisions.streamsRepairedInPlace().isEmpty()
                 && context.streams().stream().noneMatch(this::isStillRecovering)
+                && context.streams().stream().noneMatch(this::needsWaitForStrayConsumer)
                 && context.standInsForSite().stream().noneMatch(standIn -> standIn.equals(context.metaLeader()));
     }
 
@@ -163,6 +165,25 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         return isCatchingUpOnStandIns(stream) || (canSettle && !isSettled && context.hasCredentialsFor(stream.id()));
     }
 
+    /**
+     * A consumer can keep a lost peer that its stream does not have. The verification repairs that for a limits stream. Any
+     * other stream is scaled for it, which needs a wait that tells a resumed run its number of replicas.
+     */
+    private boolean needsWaitForStrayConsumer(StreamAssessment stream) {
+        if (stream.leader() == null || stream.isDegraded() || !context.hasCredentialsFor(stream.id())) {
+            return false;
+        }
+        StreamState state = stream.state();
+        boolean strayAfterRemovals = order != RecoveryOrder.STAND_INS
+                && !state.config().hasLimitsRetention()
+                && state.consumers().stream()
+                        .filter(consumer -> consumer.durable() && consumer.live() != null)
+                        .flatMap(consumer -> consumer.members().stream())
+                        .anyMatch(peer -> peer.isAnyOf(context.lostMembers()));
+        return strayAfterRemovals
+                || !state.findConsumersWithStrayReplica(context.snapshot()).isEmpty();
+    }
+
     private boolean isCatchingUpOnStandIns(StreamAssessment stream) {
         return (stream.hasEmptyPeer(context) || stream.hasLaggingPeer())
                 && stream.hasStandInPeer(context)
@@ -214,6 +235,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             case MOVES_FIRST -> recoverWithMovesFirst();
         }
         decisions.creations().forEach(this::createStream);
+        awaitStreams(
+                context.streams(stream -> !steps.projected().isInvolved(stream) && needsWaitForStrayConsumer(stream)),
+                "A consumer of this stream has a peer that the stream has left.");
         if (decisions.restarts().isEmpty()) {
             decisions.spareServers().addSteps(moves);
             moveLeaders();

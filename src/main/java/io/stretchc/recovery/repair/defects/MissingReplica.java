@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * A stream lacks replicas although all its peers are healthy, and gets them only when it is scaled down to those peers and
  * back. The meta leader does not replace a replica that was removed before it knew of a suitable server (2.12.15). And
  * after a move, a stream's next leader can count two of three replicas (2.10.27), which only the verification sees.
+ *
+ * <p>The verification makes the same repair for a {@link StrayConsumerReplica} of a work queue or an interest stream. Such a
+ * consumer cannot be scaled by itself, and gets the peers of its stream when that is scaled.
  */
 final class MissingReplica extends Defect {
     static final String WIRE_NAME = "rescale_stream";
@@ -114,8 +117,11 @@ final class MissingReplica extends Defect {
         public List<Repair> detect(ClusterSnapshot snapshot) {
             return rescales.values().stream()
                     .filter(rescale -> !hasTaken(LATEST_BEGIN))
-                    .flatMap(rescale ->
-                            rescale.begin(snapshot).filter(remedy -> rescale.hasEnoughServers(snapshot)).stream())
+                    .flatMap(rescale -> rescale
+                            .begin(snapshot)
+                            .or(() -> rescale.beginForStrayConsumer(snapshot))
+                            .filter(remedy -> rescale.hasEnoughServers(snapshot))
+                            .stream())
                     .toList();
         }
 
@@ -165,6 +171,17 @@ final class MissingReplica extends Defect {
                     .flatMap(state -> Repair.ofAny(
                             "it is under-replicated, and the meta leader is not adding a replica",
                             Groups.scaleDown(state, state.members().size())))
+                    .map(remedy -> remedy.onBehalfOf(step));
+        }
+
+        Optional<Repair> beginForStrayConsumer(ClusterSnapshot snapshot) {
+            return stream.in(snapshot)
+                    .filter(state -> awaitedReplicas() > PeerRemovals.FEWEST_REPLICAS
+                            && !state.findConsumersWithStrayReplica(snapshot).isEmpty()
+                            && PeerRemovals.needsScalingForConsumers(
+                                    MovingStream.of(state, step, snapshot), awaitedReplicas()))
+                    .flatMap(state -> Repair.ofAny(
+                            StrayConsumerReplica.CAUSE, Groups.scaleDown(state, PeerRemovals.FEWEST_REPLICAS)))
                     .map(remedy -> remedy.onBehalfOf(step));
         }
 

@@ -46,7 +46,7 @@ final class PeerRemovals {
     private static final Duration SETTLING_TIME = Duration.ofSeconds(2);
 
     /** A stream is scaled down to this many. With more, the empty replicas of a consumer would be a quorum. */
-    private static final int FEWEST_REPLICAS = 2;
+    static final int FEWEST_REPLICAS = 2;
 
     /** The limit of nats-server. A moving stream can have more peers. */
     private static final int MOST_REPLICAS = 5;
@@ -138,17 +138,21 @@ final class PeerRemovals {
      * Returns whether a work queue or an interest stream has its final peers, but one of its consumers has others. Such a
      * consumer cannot be scaled by itself, and only gets the peers of its stream when that is {@linkplain #scale scaled}.
      */
-    boolean needsScalingForConsumers(MovingStream move) {
+    static boolean needsScalingForConsumers(MovingStream move, int awaitedReplicas) {
         StreamState state = move.state();
         return !state.config().hasLimitsRetention()
-                && state.config().replicas() == awaitedReplicas()
+                && state.config().replicas() == awaitedReplicas
                 && move.isSettled()
                 && move.isCopied()
                 && move.leaving().isEmpty()
-                && (awaitedReplicas() > FEWEST_REPLICAS || move.hasSpareServer())
+                && (awaitedReplicas > FEWEST_REPLICAS || move.hasSpareServer())
                 && state.consumers().stream()
                         .anyMatch(consumer ->
-                                move.hasStrayReplica(consumer) || consumer.isUnderReplicated(awaitedReplicas()));
+                                move.hasStrayReplica(consumer) || consumer.isUnderReplicated(awaitedReplicas));
+    }
+
+    boolean needsScalingForConsumers(MovingStream move) {
+        return needsScalingForConsumers(move, awaitedReplicas());
     }
 
     /** Returns the next actions that give the stream another number of replicas, until {@link #findNextActions} restores it. */

@@ -25,9 +25,12 @@ import java.util.stream.Stream;
 /**
  * A consumer has a peer that its stream has left, so that replica can never start. A consumer that moves while peers are
  * removed from its stream can propose one of them again (2.10.27, 2.12.15). If that is a lost server, the defect shows only
- * when it has left the meta group, which a failover does after its waits.
+ * when it has left the meta group, which a failover does after its waits. {@link ConsumerBlockedMove} and
+ * {@link MissingReplica} scale a work queue or an interest stream instead of its consumer.
  */
 final class StrayConsumerReplica extends Defect {
+    static final String CAUSE = "a consumer has a peer that the stream has left";
+
     /** The consumers of a stream that loses a peer follow it within this time. */
     private static final Duration DELAY = Duration.ofSeconds(10);
 
@@ -81,7 +84,7 @@ final class StrayConsumerReplica extends Defect {
                     ? snapshot.streams().stream()
                     : site.stream().in(snapshot).stream();
             return Repair.ofAny(
-                            "a consumer has a peer that the stream has left",
+                            CAUSE,
                             streams.flatMap(stream -> findRemedy(stream, snapshot).stream())
                                     .toList())
                     .stream()
