@@ -59,6 +59,11 @@ final class ConnectionErrorListener implements ErrorListener {
         return latest != null && latest - sinceNanos >= 0;
     }
 
+    /** Returns whether a server has refused any message since a {@link System#nanoTime}. */
+    synchronized boolean hasDeniedAny(long sinceNanos) {
+        return denials.keySet().stream().anyMatch(subject -> hasDenied(subject, sinceNanos));
+    }
+
     synchronized boolean isRejected() {
         return isRejection(lastError);
     }

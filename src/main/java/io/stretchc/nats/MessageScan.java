@@ -8,6 +8,7 @@ import io.nats.client.JetStreamStatusCheckedException;
 import io.nats.client.Message;
 import io.nats.client.NUID;
 import io.nats.client.api.AckPolicy;
+import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.DeliverPolicy;
@@ -15,6 +16,7 @@ import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.observe.messages.RawHeaders;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -49,6 +51,7 @@ final class MessageScan implements AutoCloseable {
     private final JetStreamClient account;
     private final MessageReader leader;
     private final String consumer;
+    private final @Nullable ClusterInfo placement;
     private final ConsumerContext context;
     private final FetchConsumeOptions batchOptions;
     private final long lastSequence;
@@ -83,6 +86,7 @@ final class MessageScan implements AutoCloseable {
         ConsumerInfo created = createConsumer(account, leader.stream(), configuration);
         pending = created.getNumPending();
         consumer = created.getName();
+        placement = created.getClusterInfo();
         context = account.connection().getConsumerContext(leader.stream(), consumer, account.options());
         // The server gives each consumer its `max_request_batch`, and serves no larger request.
         long maxBatch = created.getConsumerConfiguration().getMaxBatch();
@@ -109,6 +113,16 @@ final class MessageScan implements AutoCloseable {
             }
             return account.management().createConsumer(stream, withLimitOfStream);
         }
+    }
+
+    /** Returns whether it is this server's replica that is read. */
+    boolean isServedBy(ServerName server) {
+        return placement != null && server.text().equals(placement.getLeader());
+    }
+
+    /** Returns whether the replica that is read has reported further messages. */
+    boolean hasPending() {
+        return pending > 0;
     }
 
     /** A message without its payload. */
@@ -160,12 +174,22 @@ final class MessageScan implements AutoCloseable {
                 .isEmpty();
     }
 
-    /** Does not wait for the deletion: the consumer expires if that fails. */
-    @Override
-    public void close() {
+    /** Ends the scan instead of {@link #close}, so that no later snapshot has its consumer. */
+    void closeAndAwaitDeletion() throws IOException, JetStreamApiException {
+        stopBatch();
+        account.management().deleteConsumer(leader.stream(), consumer);
+    }
+
+    private void stopBatch() {
         if (batch != null) {
             batch.stop();
         }
+    }
+
+    /** Does not wait for the deletion: the consumer expires if that fails. */
+    @Override
+    public void close() {
+        stopBatch();
         account.connection()
                 .publish(
                         account.apiSubject("CONSUMER.DELETE." + leader.stream() + "." + consumer),

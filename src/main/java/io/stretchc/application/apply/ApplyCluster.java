@@ -6,12 +6,14 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveCluster;
+import io.stretchc.application.session.LiveReplicas;
 import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.ServerPingMonitor;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.deletions.HeardDeletions;
+import io.stretchc.cluster.observe.probe.GapProbe;
 import io.stretchc.cluster.observe.probe.HealthProbe;
 import io.stretchc.cluster.observe.probe.MetaBacklog;
 import io.stretchc.cluster.observe.probe.Observer;
@@ -88,6 +90,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     private final ApplyLock lock;
     private final DirectConnections direct = new DirectConnections();
     private final RemovalWatch removalWatch = new RemovalWatch(direct);
+    private final BackgroundGaps backgroundGaps;
     private Hosts.@Nullable Lock hostLock;
     private @Nullable LiveAccounts accounts;
     private @Nullable ClusterConnectionSettings credentials;
@@ -167,6 +170,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
         this.connection = connection;
         this.console = console;
         this.topology = topology;
+        backgroundGaps = new BackgroundGaps(console.clock()::now);
         lock = new ApplyLock(() -> ClusterLock.connect(
                 credentials().system(),
                 accounts().greetings(credentials().system()),
@@ -357,6 +361,26 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     @Override
+    public Optional<StreamState> compareGaps(ClusterSnapshot snapshot, StreamState stream) throws QueryFault {
+        return backgroundGaps.compare(newGapProbe(), snapshot, stream);
+    }
+
+    /** Adds where the gaps are in the streams whose damage a plan lists, so that planning again has the same evidence. */
+    ClusterSnapshot withComparedGaps(ClusterSnapshot snapshot, Plan plan) throws QueryFault {
+        List<String> damaged = plan.losses().stream()
+                .filter(loss -> loss.impact().isAboutDamage())
+                .map(loss -> loss.id().path())
+                .toList();
+        return snapshot.streams().isEmpty()
+                ? snapshot
+                : newGapProbe().probe(snapshot, GapProbe.Selection.only(damaged));
+    }
+
+    private GapProbe newGapProbe() throws QueryFault {
+        return new GapProbe(new LiveReplicas(accounts()));
+    }
+
+    @Override
     public Undercount countPeers(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
         return groups.isEmpty()
                 ? new Undercount(List.of(), List.of())
@@ -532,6 +556,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
 
     @Override
     public void close() {
+        backgroundGaps.close();
         removalWatch.close();
         lock.close();
         disconnect();

@@ -25,7 +25,8 @@ record LiveReplanner(Console console, Plan approved, LiveTopology topology, Appl
     }
 
     /** Returns the input with which the approved plan was created, but with another snapshot. */
-    PlanInput inputFor(ClusterSnapshot snapshot) throws QueryFault {
+    PlanInput inputFor(ClusterSnapshot observed) throws QueryFault {
+        ClusterSnapshot snapshot = cluster.withComparedGaps(observed, approved);
         var input = new PlanInput(
                 topology.topology(),
                 approved.topology(),

@@ -147,6 +147,7 @@ record LiveSitePlanner(
                         file.name(),
                         /* snapshot= */ null,
                         /* since= */ null,
+                        /* compared= */ List.of(),
                         /* output= */ null,
                         /* detailedExitCode= */ false,
                         /* isAppliedNext= */ false,

@@ -14,6 +14,7 @@ import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.probe.GapProbe;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -162,7 +163,8 @@ final class ClusterPlanning {
         credentials = request.connection().findCredentials(console, topology.topology());
         lostServers = new LostServerCheck(topology, credentials);
         try (var live = new LiveSource(request.connection(), console, topology.topology())) {
-            return inputFor(topology.topology(), live.observe());
+            var selection = GapProbe.Selection.withinBudgetAnd(request.compared());
+            return inputFor(topology.topology(), live.withComparedGaps(live.observe(), selection));
         }
     }
 

@@ -2,6 +2,7 @@ package io.stretchc.application.plan;
 
 import io.stretchc.application.session.Connection;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public record PlanRequest(
         String file,
         @Nullable String snapshot,
         @Nullable String since,
+        List<String> compared,
         @Nullable String output,
         boolean detailedExitCode,
         boolean isAppliedNext,
@@ -28,6 +30,7 @@ public record PlanRequest(
                 topologyFile.toString(),
                 /* snapshot= */ null,
                 /* since= */ null,
+                /* compared= */ List.of(),
                 /* output= */ null,
                 /* detailedExitCode= */ true,
                 /* isAppliedNext= */ false,

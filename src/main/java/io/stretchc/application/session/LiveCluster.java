@@ -7,6 +7,7 @@ import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.deletions.ConsumerReturnProbe;
 import io.stretchc.cluster.observe.flow.FlowProbe;
 import io.stretchc.cluster.observe.probe.ClientProbe;
+import io.stretchc.cluster.observe.probe.GapProbe;
 import io.stretchc.cluster.observe.probe.Observer;
 import io.stretchc.cluster.observe.probe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClientLimits;
@@ -35,12 +36,14 @@ public final class LiveCluster implements AutoCloseable {
     private final LiveAccounts connections;
     private final TreeMap<String, ClusterQuery> accounts = new TreeMap<>();
     private final TreeMap<String, Gap> failedAccounts = new TreeMap<>();
+    private final GapProbe gapProbe;
     private @Nullable Observer observer;
 
     private LiveCluster(JnatsQuery system, LiveAccounts connections, Clock clock) {
         this.system = system;
         this.connections = connections;
         this.clock = clock;
+        gapProbe = new GapProbe(new LiveReplicas(connections));
     }
 
     /** Connects to all accounts at the same time. */
@@ -90,6 +93,11 @@ public final class LiveCluster implements AutoCloseable {
             }
         });
         return snapshot.withGaps(gaps);
+    }
+
+    /** Adds where the gaps of streams are; see {@link GapProbe}. */
+    public ClusterSnapshot withComparedGaps(ClusterSnapshot snapshot, GapProbe.Selection selection) throws QueryFault {
+        return gapProbe.probe(snapshot, selection);
     }
 
     /** Adds how much clients use of their limits; see {@link ClientProbe}. */

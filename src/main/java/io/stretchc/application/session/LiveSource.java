@@ -2,6 +2,7 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.probe.GapProbe;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamEnds;
@@ -14,6 +15,8 @@ import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.Tunnels;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,9 +80,32 @@ public final class LiveSource implements AutoCloseable {
         ClusterSnapshot snapshot = first.snapshot();
         boolean isOutage = snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup();
         if (isOutage || !HealthChecks.needsSecondSnapshot(topology, snapshot)) {
-            return withDefects(withCertificateFiles(withClientUsage(withMessageFlow(first))));
+            return examineHealth(first);
         }
-        return withDefects(withCertificateFiles(withClientUsage(withMessageFlow(survey().after(snapshot)))));
+        return examineHealth(survey().after(snapshot));
+    }
+
+    private Survey examineHealth(Survey survey) throws QueryFault {
+        Survey compared = withComparedGaps(survey, GapProbe.Selection.FOR_MONITORING);
+        return withDefects(withCertificateFiles(withClientUsage(withMessageFlow(compared))));
+    }
+
+    /** Adds to the latest survey where the gaps of streams are. */
+    public Survey withComparedGaps(Survey survey, GapProbe.Selection selection) throws QueryFault {
+        return survey.withConnected(withComparedGaps(survey.partitions().get(0).snapshot(), selection));
+    }
+
+    /** Adds to the latest snapshot where the gaps of streams are. */
+    public ClusterSnapshot withComparedGaps(ClusterSnapshot snapshot, GapProbe.Selection selection) throws QueryFault {
+        List<String> unknown = selection.findUnknown(snapshot);
+        if (!unknown.isEmpty()) {
+            throw new CommandExitException(
+                    ExitCode.USAGE,
+                    Messages.format(
+                            "--compare takes ACCOUNT/STREAM, and the cluster has no stream %s",
+                            Messages.quoteAll(unknown)));
+        }
+        return Objects.requireNonNull(session).cluster().withComparedGaps(snapshot, selection);
     }
 
     /** Adds to the latest survey the defects that have a repair, and that last. An outage is not prolonged by that. */

@@ -271,6 +271,7 @@ public final class ApplyCommand extends AbstractCommand {
                 topology,
                 /* snapshot= */ null,
                 /* since= */ null,
+                /* compared= */ List.of(),
                 DEFAULT_PLAN_FILE,
                 /* detailedExitCode= */ true,
                 /* isAppliedNext= */ true,

@@ -3,6 +3,7 @@ package io.stretchc.cli.plan;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.Console;
+import io.stretchc.cli.common.CompareOption;
 import io.stretchc.cli.common.ConnectionOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -38,6 +39,9 @@ final class PlanOptions {
     String earlierSnapshotFile;
 
     @Mixin
+    private final CompareOption compare = new CompareOption();
+
+    @Mixin
     final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     /** Prepares planning for a topology with these options. */
@@ -50,6 +54,7 @@ final class PlanOptions {
                 topologyFile,
                 snapshotFile,
                 earlierSnapshotFile,
+                compare.streams(),
                 outputFile,
                 detailedExitCode,
                 /* isAppliedNext= */ false,

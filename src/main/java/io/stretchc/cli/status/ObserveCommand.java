@@ -8,6 +8,7 @@ import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ConnectionOptions;
 import io.stretchc.cluster.observe.probe.ArchiveReader;
+import io.stretchc.cluster.observe.probe.GapProbe;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.DisplayedGaps;
@@ -74,7 +75,8 @@ public final class ObserveCommand extends AbstractCommand {
         }
         try (var live = LiveCluster.connect(
                 console.clock(), connectionOptions.connection().findCredentials(console, topology))) {
-            ClusterSnapshot snapshot = live.withMessageFlow(live.observe(LiveCluster.expected(topology)));
+            ClusterSnapshot snapshot = live.withMessageFlow(live.withComparedGaps(
+                    live.observe(LiveCluster.expected(topology)), GapProbe.Selection.withinBudgetAnd(List.of())));
             return topology == null ? snapshot : live.withClientUsage(snapshot, topology);
         }
     }

@@ -11,8 +11,10 @@ import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.CompareOption;
 import io.stretchc.cli.common.ViewFormat;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.probe.GapProbe;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.status.Finding;
@@ -74,6 +76,9 @@ public final class VerifyCommand extends AbstractCommand {
 
     @Mixin
     private final SinceOption since = new SinceOption();
+
+    @Mixin
+    private final CompareOption compare = new CompareOption();
 
     @Option(
             names = "--config",
@@ -181,7 +186,9 @@ public final class VerifyCommand extends AbstractCommand {
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 if (source.isLive()) {
-                    Survey examined = live.withDefects(live.withMessageFlow(survey));
+                    Survey compared =
+                            live.withComparedGaps(survey, GapProbe.Selection.withinBudgetAnd(compare.streams()));
+                    Survey examined = live.withDefects(live.withMessageFlow(compared));
                     snapshot = scope.apply(live.withCertificates(examined.snapshot(), declared.hosts()));
                     context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations)
                             .withDefects(examined.defects());

@@ -12,17 +12,37 @@ import java.util.stream.Stream;
  *
  * @param differences those that neither publishing, nor limits, nor acknowledgements in flight explain
  * @param behind the servers that seemed to keep up, but were too far behind for a comparison
+ * @param gapsListed whether a {@link GapComparison} has shown where the gaps are. Otherwise replicas without a difference
+ *     only have equally many
+ * @param backedByMajority among listed replicas that differ, those with which a majority agrees on each single message
  */
 public record ComparedReplicas(
         @JsonProperty("differences") @Stored(optional = true)
         List<Difference> differences,
 
-        @JsonProperty("behind") @Stored(optional = true) List<ServerName> behind) {
+        @JsonProperty("behind") @Stored(optional = true) List<ServerName> behind,
+
+        @JsonProperty("gaps_listed") @Stored(optional = true)
+        boolean gapsListed,
+
+        @JsonProperty("backed_by_majority") @Stored(optional = true)
+        List<ServerName> backedByMajority) {
     public static final ComparedReplicas MATCHING = new ComparedReplicas(List.of(), List.of());
 
     public ComparedReplicas {
         differences = List.copyOf(differences);
         behind = List.copyOf(behind);
+        backedByMajority = List.copyOf(backedByMajority);
+    }
+
+    /** Creates the result of readings alone. */
+    public ComparedReplicas(List<Difference> differences, List<ServerName> behind) {
+        this(differences, behind, /* gapsListed= */ false, List.of());
+    }
+
+    /** Returns this result for replicas that are known to have the same gaps unless they differ. */
+    public ComparedReplicas withListedGaps() {
+        return new ComparedReplicas(differences, behind, /* gapsListed= */ true, backedByMajority);
     }
 
     /**
@@ -30,6 +50,7 @@ public record ComparedReplicas(
      *
      * @param acknowledged whether consumers have acknowledged these messages, so that the holder should have removed them
      * @param truncated whether they are the last ones. No deletion lowers the last sequence, so they were lost
+     * @param bySize whether only their sizes suggest this, while the two replicas have the same counts
      */
     public record Difference(
             @JsonProperty("lacking") ServerName lacking,
@@ -39,7 +60,10 @@ public record ComparedReplicas(
             boolean acknowledged,
 
             @JsonProperty("truncated") @Stored(optional = true)
-            boolean truncated) {}
+            boolean truncated,
+
+            @JsonProperty("by_size") @Stored(optional = true)
+            boolean bySize) {}
 
     /** Returns the comparison that the observer has made, or that one reading allows; empty if the result is unknown. */
     public static Optional<ComparedReplicas> of(ClusterSnapshot snapshot, StreamState stream) {

@@ -130,6 +130,15 @@ public final class ParsedStreamConfig {
         return fields.path("deny_delete").asBoolean();
     }
 
+    /** Returns whether neither a client nor a limit can remove a message while later and earlier ones remain. */
+    boolean forbidsGaps() {
+        return deniesDelete()
+                && fields.path("deny_purge").asBoolean()
+                && !allowsRollups()
+                && !allowsSchedules()
+                && !canExpireInteriorMessages();
+    }
+
     public boolean allowsRollups() {
         return fields.path("allow_rollup_hdrs").asBoolean();
     }

@@ -29,7 +29,9 @@ public record ReplicaDamage(
     public enum Basis {
         PROOF("the others cannot be right"),
         RESTARTS("only the others can have changed at a restart, or begun incomplete"),
+        SETTINGS("the others have gaps, although the stream allows no deletions"),
         MAJORITY("they are the majority, which is no proof"),
+        EACH_MESSAGE("a majority agrees with it on each message, which is no proof"),
         ORIGINAL("the others are on stand-ins"),
         CONSUMERS("the others lack messages that no consumer has received"),
         LEADER("clients read it, and nothing shows which is right"),
@@ -74,7 +76,8 @@ public record ReplicaDamage(
     public static Optional<ReplicaDamage> ofLeaderBehind(StreamState stream) {
         return stream.findReplicaAheadOfLeader().map(ahead -> {
             ServerName leader = Objects.requireNonNull(stream.live().leader());
-            var difference = new Difference(leader, ahead.server(), /* acknowledged= */ false, /* truncated= */ true);
+            var difference = new Difference(
+                    leader, ahead.server(), /* acknowledged= */ false, /* truncated= */ true, /* bySize= */ false);
             return new ReplicaDamage(
                     stream,
                     new ComparedReplicas(List.of(difference), List.of()),
@@ -155,7 +158,13 @@ public record ReplicaDamage(
         if (replicas.stream()
                 .noneMatch(one ->
                         replicas.stream().anyMatch(other -> ReplicaReadings.haveOtherGaps(stream, one, other)))) {
-            return "";
+            boolean hasLookAlikes = replicas.stream()
+                    .anyMatch(one -> replicas.stream()
+                            .anyMatch(other ->
+                                    one.hasSameCounts(other) && comparison.lacks(one.server(), other.server())));
+            return hasLookAlikes && comparison.gapsListed()
+                    ? " Equal counts have their gaps at different sequences."
+                    : "";
         }
         return replicas.stream()
                 .map(replica -> Messages.format("%s bytes on `%s`", replica.bytes(), replica.server()))
@@ -180,6 +189,12 @@ public record ReplicaDamage(
         return countAtRiskIfOnlyOneRemainsOf(completeServers) == 0
                 ? List.of()
                 : Stream.concat(damaged.stream(), unknownServers().stream()).toList();
+    }
+
+    /** Returns the complete servers if they only have equally many gaps, so that each may have messages of its own. */
+    public List<ServerName> completeServersWithUnlistedGaps() {
+        boolean hasGaps = replicasOn(completeServers).anyMatch(replica -> replica.countGaps() > 0);
+        return hasGaps && completeServers.size() > 1 && !comparison.gapsListed() ? completeServers : List.of();
     }
 
     /**

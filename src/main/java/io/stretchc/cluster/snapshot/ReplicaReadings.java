@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * other. A replica lacks messages if every one of its readings is worse than every reading of another replica. One
  * overlap disproves a difference, and {@value #CONCLUSIVE_COUNT} readings without any confirm it.
  *
- * <p>No server reports which sequences a follower has deleted. Among replicas that lack equally many messages between the
- * same first and last sequence, only their sizes show that they lack different ones. Each then lacks messages of the other.
+ * <p>Readings do not say which sequences a replica has deleted; that takes a {@link GapComparison}. Among replicas that lack
+ * equally many messages between the same first and last sequence, sizes can show that each lacks messages of the other.
  */
 public final class ReplicaReadings {
 
@@ -109,7 +109,8 @@ public final class ReplicaReadings {
                         pair.own.server(),
                         pair.other.server(),
                         pair.keepsAcknowledged(),
-                        pair.endsEarlierAlthoughCurrent()))
+                        pair.endsEarlierAlthoughCurrent(),
+                        pair.hasOtherGaps() || pair.haveOtherMessages()))
                 .distinct()
                 .toList();
         List<ServerName> behind = differing.stream()

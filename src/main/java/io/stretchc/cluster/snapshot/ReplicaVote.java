@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Proof.</b> No deletion lowers the last sequence, and no consumer needs a message below all ack floors.
  *   <li><b>Restarts.</b> A server skips deletions when it stops, and finds files missing when it starts. One that has run
  *       since before the oldest message has done neither.
- *   <li><b>Majority.</b> Replicas that can have been incomplete from their creation do not vote for an absence.
+ *   <li><b>Settings.</b> The gaps of a stream that allows no deletions are losses.
+ *   <li><b>Majority.</b> Replicas that can have been incomplete from their creation do not vote for an absence. Nor do
+ *       several agree on one just because they have equally many gaps. Among sides of one size, each message has its own vote.
  *   <li><b>Consumers.</b> Acknowledgements and purges move the consumers of an interest stream, so a replica that starts
  *       beyond all of them has lost its first messages, unless a client may have deleted them.
  *   <li><b>Leader.</b> What clients read stays as it is.
@@ -62,7 +64,9 @@ final class ReplicaVote {
     ReplicaDamage decide() {
         List<Side> sides = findSides();
         sides.sort(Comparator.comparing((Side side) -> isSuspect(side, sides))
+                .thenComparing(this::hasForbiddenGaps)
                 .thenComparing(this::countVotes, Comparator.reverseOrder())
+                .thenComparing(side -> !isBackedByMajority(side))
                 .thenComparing(this::lacksUndelivered)
                 .thenComparing(side -> !side.has(stream.live().leader()))
                 .thenComparing(this::countMessages, Comparator.reverseOrder()));
@@ -154,6 +158,12 @@ final class ReplicaVote {
         }
         if (rivals.stream().allMatch(side -> countVotes(side) < countVotes(winner))) {
             return winner.servers().size() > 1 ? Basis.MAJORITY : Basis.ORIGINAL;
+        }
+        if (!hasForbiddenGaps(winner) && rivals.stream().allMatch(this::hasForbiddenGaps)) {
+            return Basis.SETTINGS;
+        }
+        if (isBackedByMajority(winner)) {
+            return Basis.EACH_MESSAGE;
         }
         if (!lacksUndelivered(winner)
                 && rivals.stream().allMatch(side -> countVotes(side) < countVotes(winner) || lacksUndelivered(side))) {
@@ -262,7 +272,26 @@ final class ReplicaVote {
         }
         long originals =
                 side.servers().stream().filter(server -> !isStandIn(server)).count();
-        return hasInterest() ? Math.min(1, originals) : originals;
+        boolean mayOnlyLookAlike = !comparison.gapsListed() && hasMoreGapsThanAHolder(side);
+        return hasInterest() || mayOnlyLookAlike ? Math.min(1, originals) : originals;
+    }
+
+    private boolean isBackedByMajority(Side side) {
+        return comparison.backedByMajority().containsAll(side.servers());
+    }
+
+    private boolean hasForbiddenGaps(Side side) {
+        return stream.config().hasLimitsRetention()
+                && stream.config().parsed().forbidsGaps()
+                && hasMoreGapsThanAHolder(side);
+    }
+
+    /** Otherwise the side lacks messages before its first one, where it has no choice of sequences. */
+    private boolean hasMoreGapsThanAHolder(Side side) {
+        long gaps = stream.replicaOn(side.servers().get(0)).orElseThrow().countGaps();
+        return side.position().holders().stream()
+                .flatMap(server -> stream.replicaOn(server).stream())
+                .anyMatch(holder -> gaps > holder.countGaps());
     }
 
     /** A drained server has the same tag, and is about to lose its replicas too. */

@@ -10,6 +10,7 @@ import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerDeletion;
+import io.stretchc.cluster.snapshot.GapComparison;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -89,6 +90,16 @@ public interface Cluster {
     /** Returns the snapshot with the replicas that have stopped after a write error, which polling leaves out. */
     default ClusterSnapshot withStoppedReplicas(ClusterSnapshot snapshot) throws QueryFault {
         return snapshot;
+    }
+
+    /**
+     * Returns a stream of the snapshot with the {@linkplain GapComparison comparison of its gaps}, which polling leaves out.
+     * The stream is unchanged if it needs none or allows none, and empty while the comparison is under way.
+     *
+     * @throws QueryFault from a failed attempt on, until one of the further attempts has a result
+     */
+    default Optional<StreamState> compareGaps(ClusterSnapshot snapshot, StreamState stream) throws QueryFault {
+        return Optional.of(stream);
     }
 
     /** Returns those of the groups that have a member which counts too few peers. */

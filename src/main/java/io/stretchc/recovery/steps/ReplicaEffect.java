@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.snapshot.GapComparison;
 import io.stretchc.cluster.snapshot.StreamState;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,16 @@ public enum ReplicaEffect {
                 && action.restartedServers().stream()
                         .anyMatch(server -> stream.replicaOn(server).isPresent());
         return stopsHolder || emptiesMemory || hasReplica(stream, action.removedMetaPeer()) ? DISCARDS : NONE;
+    }
+
+    /**
+     * Returns whether an action discards a replica whose gaps may not be those of the others. Replicas in memory are copied
+     * again at each restart, and so do not collect the faults of restarts.
+     */
+    public static boolean discardsUnlistedGaps(Action action, StreamState stream) {
+        return (action.stream() != null || stream.config().isFileStorage())
+                && of(action, stream) == DISCARDS
+                && GapComparison.isMissing(stream);
     }
 
     private static ReplicaEffect ofStreamAction(Action action, StreamState stream) {

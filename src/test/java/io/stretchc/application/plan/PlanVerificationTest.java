@@ -133,6 +133,7 @@ class PlanVerificationTest {
                 file,
                 snapshot,
                 /* since= */ null,
+                /* compared= */ List.of(),
                 output,
                 /* detailedExitCode= */ false,
                 /* isAppliedNext= */ false,

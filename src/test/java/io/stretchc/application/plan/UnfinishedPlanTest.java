@@ -24,6 +24,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,7 @@ class UnfinishedPlanTest {
                 topology.toString(),
                 /* snapshot= */ null,
                 /* since= */ null,
+                /* compared= */ List.of(),
                 planFile.toString(),
                 /* detailedExitCode= */ false,
                 /* isAppliedNext= */ false,
@@ -112,6 +114,7 @@ class UnfinishedPlanTest {
                 topology.toString(),
                 /* snapshot= */ null,
                 /* since= */ null,
+                /* compared= */ List.of(),
                 planFile.toString(),
                 /* detailedExitCode= */ true,
                 /* isAppliedNext= */ true,

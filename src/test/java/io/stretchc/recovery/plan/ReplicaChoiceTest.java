@@ -3,9 +3,11 @@ package io.stretchc.recovery.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.GapComparison;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,7 @@ final class ReplicaChoiceTest {
     enum Kind {
         LOG("limits", ""),
         BUCKET("limits", ",\"allow_rollup_hdrs\":true"),
+        UNLISTABLE_LOG("limits", ",\"max_consumers\":1"),
         WORK_QUEUE("workqueue", ""),
         INTEREST("interest", ""),
         INTEREST_WITHOUT_DELETIONS("interest", ",\"deny_delete\":true");
@@ -67,6 +71,7 @@ final class ReplicaChoiceTest {
         NONE,
         LOST_FIRST_BLOCK,
         LOST_MIDDLE_BLOCK,
+        LOST_OTHER_BLOCK_OF_THAT_SIZE,
         LOST_EVERYTHING,
         MISSED_PURGE,
         MISSED_DELETION,
@@ -80,6 +85,7 @@ final class ReplicaChoiceTest {
                 case NONE, UNREACHABLE -> ACKNOWLEDGED;
                 case LOST_FIRST_BLOCK -> without(ACKNOWLEDGED, range(11, 30));
                 case LOST_MIDDLE_BLOCK -> without(ACKNOWLEDGED, range(50, 62));
+                case LOST_OTHER_BLOCK_OF_THAT_SIZE -> without(ACKNOWLEDGED, range(70, 82));
                 case LOST_EVERYTHING -> new TreeSet<>();
                 case MISSED_PURGE -> without(range(1, 100), range(40, 44));
                 case MISSED_DELETION -> range(11, 100);
@@ -173,11 +179,13 @@ final class ReplicaChoiceTest {
     }
 
     /**
-     * Two new replicas of an interest stream can lack the same messages in the middle, and servers report that exactly as they
-     * do a leader that has missed their deletion. Clients then keep what they read, within a bound that needs approval.
+     * Two replicas can each have lost messages in the middle, and without a listing servers report that exactly as they do a
+     * leader that has missed a deletion. Clients then keep what they read, within a bound that needs approval.
      */
     private static void checkOneFault(Case drawn, Plan plan) {
-        if (drawn.kind().retention.equals("interest") && drawn.faults().get(0) == Fault.MISSED_DELETION) {
+        boolean mayFollowersHaveLost = drawn.kind().retention.equals("interest")
+                || (drawn.haveAllRestarted() && drawn.kind() != Kind.LOG && drawn.kind() != Kind.BUCKET);
+        if (mayFollowersHaveLost && drawn.faults().get(0) == Fault.MISSED_DELETION) {
             assertThat(keptBy(plan)).containsExactly(SERVERS.get(0));
             assertThat(Objects.requireNonNull(plan.losses().get(0).choice()).restored())
                     .isGreaterThanOrEqualTo(without(Fault.MISSED_DELETION.sequences(), ACKNOWLEDGED)
@@ -206,7 +214,9 @@ final class ReplicaChoiceTest {
                 .orElseThrow();
 
         assertThat(keptBy(plan)).contains(SERVERS.get(0)).doesNotContain(SERVERS.get(2));
-        assertThat(savedBy(plan)).containsExactly(SERVERS.get(2));
+        assertThat(savedBy(plan))
+                .as("the gaps of an interest stream cannot be listed")
+                .isEqualTo(SERVERS);
         assertThat(plan.needsApprovalById()).isTrue();
     }
 
@@ -234,6 +244,21 @@ final class ReplicaChoiceTest {
         var drawn = new Case(Kind.INTEREST, Fault.NONE, Fault.LOST_FIRST_BLOCK, Fault.LOST_FIRST_BLOCK);
 
         assertThat(keptBy(planRepair(drawn).orElseThrow())).containsExactly(SERVERS.get(0));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void twoFollowersWithEquallyManyGapsDoNotOutvoteTheLeader(Kind kind) {
+        var drawn = new Case(kind, Fault.NONE, Fault.LOST_MIDDLE_BLOCK, Fault.LOST_OTHER_BLOCK_OF_THAT_SIZE);
+
+        assertThat(keptBy(planRepair(drawn).orElseThrow())).containsExactly(SERVERS.get(0));
+    }
+
+    @Test
+    void aFollowerIsKeptIfAMajorityHasEachOfItsMessages() {
+        var drawn = new Case(Kind.LOG, Fault.LOST_MIDDLE_BLOCK, Fault.LOST_OTHER_BLOCK_OF_THAT_SIZE, Fault.NONE);
+
+        assertThat(keptBy(planRepair(drawn).orElseThrow())).containsExactly(SERVERS.get(2));
     }
 
     @Test
@@ -341,7 +366,18 @@ final class ReplicaChoiceTest {
         StreamState compared = ReplicaReadings.compareIdle(snapshot, stream)
                 .map(stream::withComparison)
                 .orElse(stream);
-        return snapshot.with(servers, healthy.meta(), List.of(compared));
+        return snapshot.with(servers, healthy.meta(), List.of(withListings(drawn, snapshot, compared)));
+    }
+
+    private static StreamState withListings(Case drawn, ClusterSnapshot snapshot, StreamState stream) {
+        return GapComparison.begin(snapshot, stream)
+                .map(begun -> begun.followedBy(begun.servers().stream()
+                        .collect(Collectors.toMap(
+                                server -> server,
+                                server -> SequenceSet.of(
+                                        drawn.sequencesOn(server).stream().mapToLong(Long::longValue))))))
+                .map(listed -> listed.addTo(snapshot, stream))
+                .orElse(stream);
     }
 
     private static boolean hasRestarted(Case drawn, ServerName server) {

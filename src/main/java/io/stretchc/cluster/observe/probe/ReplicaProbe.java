@@ -75,8 +75,7 @@ record ReplicaProbe(ClusterQuery system, Timeouts timeouts) {
 
     /** An outage is prolonged only for a leader that may lack messages, because a failover would copy from it. */
     private static Map<Group, ReplicaReadings> findUndecided(ClusterSnapshot snapshot) {
-        boolean isOutage = snapshot.meta().live().leader() == null
-                || snapshot.streams().stream().anyMatch(stream -> stream.live().leader() == null && isDegraded(stream));
+        boolean isOutage = isOutage(snapshot);
         var undecided = new HashMap<Group, ReplicaReadings>();
         for (StreamState stream : snapshot.streams()) {
             ReplicaReadings readings = ReplicaReadings.of(snapshot, stream);
@@ -87,7 +86,12 @@ record ReplicaProbe(ClusterQuery system, Timeouts timeouts) {
         return undecided;
     }
 
-    private static boolean isDegraded(StreamState stream) {
+    static boolean isOutage(ClusterSnapshot snapshot) {
+        return snapshot.meta().live().leader() == null
+                || snapshot.streams().stream().anyMatch(stream -> stream.live().leader() == null && isDegraded(stream));
+    }
+
+    static boolean isDegraded(StreamState stream) {
         int reachable = stream.live().replicas().size();
         return reachable > 0 && reachable < stream.members().size();
     }

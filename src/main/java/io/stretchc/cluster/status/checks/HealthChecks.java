@@ -71,6 +71,7 @@ public final class HealthChecks {
             LinkChecks::checkLeafNodes,
             CertificateChecks::checkExpiry,
             ConsumerReturnChecks::listUndecided,
+            ReplicaChecks::listUncomparedGaps,
             StreamChecks::checkDeclaredStreamsExist);
 
     /**

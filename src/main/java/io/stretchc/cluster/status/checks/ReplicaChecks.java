@@ -10,6 +10,7 @@ import static io.stretchc.cluster.status.ProblemKind.REPLICAS_DIFFER;
 import static io.stretchc.cluster.status.checks.FindingCollector.text;
 
 import io.stretchc.cluster.snapshot.ComparedReplicas;
+import io.stretchc.cluster.snapshot.GapComparison;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -23,6 +24,8 @@ import java.util.Optional;
 
 /** Checks the messages of a stream: against its other replicas, and the baseline snapshot. */
 public final class ReplicaChecks {
+    private static final int MAX_NAMED_STREAMS = 3;
+
     private ReplicaChecks() {}
 
     /** Checks that the replicas hold the same messages, by the rules of {@link ReplicaReadings}. */
@@ -50,6 +53,21 @@ public final class ReplicaChecks {
                             () -> findings.addUnconfirmed(
                                     IV209, context.subject(stream), """
                             The replicas differ (%s). Further readings did not show whether activity explains that.""", stream.describeReplicas()));
+        }
+    }
+
+    /** Names the streams of which only the number of gaps was compared. */
+    static void listUncomparedGaps(CheckContext context, FindingCollector findings) {
+        List<String> streams = context.snapshot().streams().stream()
+                .filter(GapComparison::isMissing)
+                .map(stream -> context.snapshot().accountName(stream.account()) + "/" + stream.name())
+                .toList();
+        if (!streams.isEmpty()) {
+            findings.addNotChecked(
+                    IV209,
+                    "whether the replicas of %s%s have their gaps at the same sequences",
+                    streams.subList(0, Math.min(streams.size(), MAX_NAMED_STREAMS)),
+                    streams.size() > MAX_NAMED_STREAMS ? " (" + streams.size() + " streams in all)" : "");
         }
     }
 

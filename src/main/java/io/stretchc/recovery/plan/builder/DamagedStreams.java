@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.cluster.snapshot.GapComparison;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.status.checks.InterestCleanup;
 import io.stretchc.language.topology.ServerName;
@@ -7,6 +8,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.DataWarning;
@@ -148,8 +150,27 @@ public final class DamagedStreams {
                 damage.staleServers());
     }
 
-    /** Says in advance where a restart can leave a stale replica that {@code apply} cannot heal. */
     List<PlanWarning> findWarnings() {
+        return Lists.concat(findUnrepeatableDeletions(), findUncomparableGaps());
+    }
+
+    /** Says in advance where {@code apply} can compare only counts before it discards a replica. */
+    private List<PlanWarning> findUncomparableGaps() {
+        List<StreamId> streams = context.snapshot().streams().stream()
+                .filter(GapComparison::isMissing)
+                .filter(stream ->
+                        !GapComparison.isPossibleFor(stream) || !context.hasCredentialsFor(StreamId.of(stream)))
+                .filter(stream ->
+                        actions.stream().anyMatch(action -> ReplicaEffect.discardsUnlistedGaps(action, stream)))
+                .map(StreamId::of)
+                .toList();
+        return streams.isEmpty() || scenario.lost() != null
+                ? List.of()
+                : List.of(new DataWarning.GapsNotComparable(streams));
+    }
+
+    /** Says in advance where a restart can leave a stale replica that {@code apply} cannot heal. */
+    private List<PlanWarning> findUnrepeatableDeletions() {
         List<ServerName> restarted = findRestartedServers();
         List<String> accounts = context.snapshot().streams().stream()
                 .filter(stream ->
@@ -211,8 +232,7 @@ public final class DamagedStreams {
                     + " keep them, first make a complete replica the leader, or back up its store.";
         }
         String risk = damage.staleServers().isEmpty()
-                ? "The replica that is kept has gaps too, and servers do not report where, so a discarded one may have"
-                        + " messages that it lacks."
+                ? "The replica that is kept has gaps too, so a discarded one may have" + " messages that it lacks."
                 : "The messages that only the discarded replicas have leave the stream.";
         String alternative = damage.basis() == ReplicaDamage.Basis.LEADER
                 ? " To keep another replica instead, make it the leader, and plan again."

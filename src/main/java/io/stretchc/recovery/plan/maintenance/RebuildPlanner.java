@@ -104,6 +104,9 @@ public final class RebuildPlanner extends RepairPlanner {
         }
         if (stream.state().config().isFileStorage()) {
             storesToSave.addAll(damage.serversToSave());
+            if (scaledStreams.containsKey(stream) && !damage.serversToSave().isEmpty()) {
+                storesToSave.addAll(damage.completeServersWithUnlistedGaps());
+            }
         }
     }
 

@@ -225,6 +225,16 @@ public sealed interface DataWarning extends PlanWarning {
         }
     }
 
+    record GapsNotComparable(List<StreamId> streams) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Not checked before replicas of %s are discarded: whether their gaps are at the same sequences. Counts and
+                sizes are compared. Listing a replica needs the account's credentials, limits retention without message
+                TTLs, room for two more consumers, and at most 2 million messages or 2 GB.""", streams);
+        }
+    }
+
     record RefillDiscardsWrites(List<StreamId> streams) implements DataWarning {
         @Override
         public String text() {

@@ -297,7 +297,9 @@ final class MissedDeletionsWatch implements Detector {
             Optional<ComparedReplicas> comparison = ComparedReplicas.of(snapshot, stream);
             if (comparison.isPresent()) {
                 isCompared = true;
-                damage = ReplicaDamage.find(snapshot, stream).orElse(null);
+                // The plan has found no damage, and only the restart can have changed that since.
+                damage = ReplicaDamage.from(snapshot, stream, comparison.get().withListedGaps())
+                        .orElse(null);
                 stale = damage == null || damage.staleServers().isEmpty() ? null : damage;
                 wasStale |= stale != null;
                 keepsAcknowledged = comparison.get().serversWithAcknowledgedMessages().stream()

@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LossEntry.ReplicaChoice;
@@ -49,6 +50,23 @@ public record ReplicaGuard(
                 .toList();
     }
 
+    /**
+     * Returns the streams whose gaps must be compared before the step: those of which it discards a replica, and those that
+     * seem to differ. A failover does not wait for that. Nor does a repair of the step's stream, which was compared before.
+     */
+    public List<StreamState> findGapsToCompare(Step step, ClusterSnapshot snapshot) {
+        return guarded.before(step).stream()
+                .flatMap(action -> findAffected(action, snapshot)
+                        .filter(stream -> ReplicaEffect.discardsUnlistedGaps(action, stream)
+                                || ReplicaDamage.find(snapshot, stream).isPresent()))
+                .filter(stream -> !isFailover() && !isStalled(stream))
+                .toList();
+    }
+
+    private boolean isStalled(StreamState stream) {
+        return repaired != null && StreamId.of(stream).equals(repaired.action().stream());
+    }
+
     private boolean awaitsComparison(Action action, StreamState stream, ClusterSnapshot snapshot) {
         if (differsUntilMoveEnds(stream)) {
             return false;
@@ -72,7 +90,7 @@ public record ReplicaGuard(
                                 .anyMatch(peer -> consumer.members().stream()
                                         .noneMatch(member -> member.peer().equals(peer.peer()))));
         return repaired != null
-                && StreamId.of(stream).equals(repaired.action().stream())
+                && isStalled(stream)
                 && (hasPeerWithoutConsumer || guarded.hasSuspendedRetention(repaired));
     }
 
@@ -107,11 +125,20 @@ public record ReplicaGuard(
                     step %s could lose or restore messages of stream `%s`
 
                     The step was not performed, because the plan does not allow for this difference. %s
-                    Create a new plan. It repairs the stream first, or lists these messages as data at risk.""",
+                    Create a new plan%s. It repairs the stream first, or lists these messages as data at risk.""",
                     StepLabels.idAndTitle(step),
                     StreamId.of(unapproved.get().stream()).path(),
-                    unapproved.get().describe());
+                    unapproved.get().describe(),
+                    describeOption(unapproved.get()));
         }
+    }
+
+    /** A plan compares the gaps of only some streams by itself. */
+    private static String describeOption(ReplicaDamage damage) {
+        return damage.comparison().gapsListed()
+                ? " with `--compare "
+                        + DisplayedArgument.quote(StreamId.of(damage.stream()).path()) + "`"
+                : "";
     }
 
     /** The final verification repairs the replicas that an interest stream gets during the plan. */

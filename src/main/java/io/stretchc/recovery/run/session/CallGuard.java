@@ -53,14 +53,27 @@ public record CallGuard(ApplySession session) {
      */
     public Verdict check(Step step, boolean isRetry, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws ApplyFailure, QueryFault, RecorderFault {
-        Optional<String> undecided = isRetry ? Optional.empty() : checkReplicas(session.replicaGuard, step, snapshot);
+        Optional<String> undecided =
+                isRetry ? Optional.empty() : checkReplicas(session.replicaGuard, step, watchdog, snapshot);
         return new Verdict(undecided.isPresent() ? undecided : checkLimits(step, isRetry, watchdog, snapshot));
     }
 
-    private static Optional<String> checkReplicas(ReplicaGuard guard, Step step, ClusterSnapshot snapshot)
-            throws ApplyFailure {
-        guard.check(step, snapshot);
-        return describeUndecided(guard.findUndecided(step, snapshot));
+    private Optional<String> checkReplicas(
+            ReplicaGuard guard, Step step, StepWatchdog watchdog, ClusterSnapshot snapshot) throws ApplyFailure {
+        ComparedGaps gaps = compareGaps(guard, step, snapshot);
+        if (!gaps.pending().isEmpty()) {
+            if (gaps.failure().isEmpty()) {
+                watchdog.restartTimeout(); // A listing takes as long as the stream's size requires, and has its own
+                // timeouts.
+            }
+            return describeUndecided(gaps.pending());
+        }
+        guard.check(step, gaps.snapshot());
+        return describeUndecided(guard.findUndecided(step, gaps.snapshot()));
+    }
+
+    private ComparedGaps compareGaps(ReplicaGuard guard, Step step, ClusterSnapshot snapshot) {
+        return ComparedGaps.of(session.setup.cluster(), snapshot, guard.findGapsToCompare(step, snapshot));
     }
 
     private Optional<String> checkLimits(Step step, boolean isRetry, StepWatchdog watchdog, ClusterSnapshot snapshot)
@@ -142,7 +155,8 @@ public record CallGuard(ApplySession session) {
     }
 
     public Optional<String> describeUncomparedReplicas(Step step, ClusterSnapshot snapshot) {
-        return describeUndecided(session.replicaGuard.findUndecided(step, snapshot));
+        return describeUndecided(session.replicaGuard.findUndecided(step, snapshot))
+                .or(() -> compareGaps(session.replicaGuard, step, snapshot).failure());
     }
 
     private static Optional<String> describeUndecided(List<StreamId> undecided) {
@@ -193,7 +207,8 @@ public record CallGuard(ApplySession session) {
             if (unsafeScaling.isPresent()) {
                 return unsafeScaling;
             }
-            Optional<String> undecided = checkReplicas(session.replicaGuard.forRepairAt(stalled), repair, snapshot);
+            Optional<String> undecided =
+                    checkReplicas(session.replicaGuard.forRepairAt(stalled), repair, watchdog, snapshot);
             return undecided.isPresent() ? undecided : checkLimits(repair, /* isRetry= */ false, watchdog, snapshot);
         } catch (ApplyFailure | QueryFault e) {
             return e.getMessage().lines().findFirst();

@@ -2,7 +2,9 @@ package io.stretchc.recovery.run.session;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.GapComparison;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -10,6 +12,7 @@ import io.stretchc.recovery.run.ElapsedTimer;
 import io.stretchc.recovery.run.watch.NewGroups;
 import io.stretchc.recovery.run.watch.ReplicaWatch;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -97,8 +100,8 @@ public final class ClusterPoller {
             checkSuspension();
         }
         session.lastObservationStartNanos = startNanos;
-        ClusterSnapshot snapshot = replicaWatch.addComparisons(newGroups.excludeFrom(
-                session.setup.cluster().look(), session.setup.cluster().consumerDeletions()));
+        ClusterSnapshot snapshot = withoutDifferencesInSizeOnly(replicaWatch.addComparisons(newGroups.excludeFrom(
+                session.setup.cluster().look(), session.setup.cluster().consumerDeletions())));
         isLockChecked = false;
         previous = latest;
         latest = snapshot;
@@ -108,6 +111,13 @@ public final class ClusterPoller {
         sinceSnapshot.restart();
         recordActivity();
         return snapshot;
+    }
+
+    private ClusterSnapshot withoutDifferencesInSizeOnly(ClusterSnapshot snapshot) {
+        List<StreamState> doubtful = snapshot.streams().stream()
+                .filter(GapComparison::mayDifferInSizeOnly)
+                .toList();
+        return ComparedGaps.of(session.setup.cluster(), snapshot, doubtful).snapshot();
     }
 
     private void stopUnlessTransient(QueryFault fault) throws ApplyFailure {

@@ -81,7 +81,8 @@ final class UnknownResultsTest {
                         new ServerName("us_1"),
                         new ServerName("us_2"),
                         /* acknowledged= */ true,
-                        /* truncated= */ false)),
+                        /* truncated= */ false,
+                        /* bySize= */ false)),
                 List.of());
 
         stream.firstMessageTime = now.minusSeconds(179);
