@@ -65,7 +65,9 @@ final class UnreportedLossIT {
 
             assertThat(afterLoss.code()).as("%s", afterLoss).isZero();
             assertThat(afterLoss.err())
-                    .contains("Saved 22 messages", directoryOf("LEDGER").toString());
+                    .contains(
+                            "Saved 22 messages",
+                            Directories.list(directoryOf("LEDGER")).get(0).toString());
             assertThat(stateOf(standby, "LEDGER").getMsgCount()).isEqualTo(MESSAGES - 22);
             SortedMap<Integer, JsonNode> lost = readSaved("LEDGER");
             assertThat(lost).hasSize(22).allSatisfy((sequence, message) -> {

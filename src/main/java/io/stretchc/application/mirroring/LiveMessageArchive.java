@@ -55,12 +55,11 @@ final class LiveMessageArchive implements MessageArchive {
     public synchronized void announce(StreamId stream, List<Part> saved) {
         String file = saved.get(0).file();
         console.say(Messages.format(
-                "Saved %s [message|messages] of `%s` in %s, because no second replica confirms the deletion.",
+                "Saved %s [message|messages] of `%s`, whose deletion no second replica confirms, in %s [file|files]: %s",
                 saved.stream().mapToLong(Part::messages).sum(),
                 stream,
-                saved.size() == 1
-                        ? Messages.quote(file)
-                        : Messages.format(
-                                "%s files in `%s`", saved.size(), Path.of(file).getParent())));
+                saved.size(),
+                Messages.escapeControls(
+                        saved.size() == 1 ? file : String.valueOf(Path.of(file).getParent()))));
     }
 }

@@ -13,6 +13,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -55,7 +56,8 @@ record MessageFiles(Map<String, String> environment, String cluster) {
             writeDurably(directory, file, text);
             return file;
         } catch (IOException e) {
-            throw new MessageArchive.Unwritable(Messages.format("cannot write to `%s` (%s)", directory, describe(e)));
+            throw new MessageArchive.Unwritable(
+                    Messages.format("cannot write to %s (%s)", display(directory), describe(e)));
         }
     }
 
@@ -71,7 +73,7 @@ record MessageFiles(Map<String, String> environment, String cluster) {
     private static void requireRoom(Path directory, long bytes) throws IOException, MessageArchive.Unwritable {
         FileStore disk = Files.getFileStore(directory);
         if (disk.getUsableSpace() - bytes < Math.min(RESERVE_BYTES, disk.getTotalSpace() / RESERVE_DIVISOR)) {
-            throw new MessageArchive.Unwritable(Messages.format("the disk of `%s` is almost full", directory));
+            throw new MessageArchive.Unwritable(Messages.format("the disk of %s is almost full", display(directory)));
         }
     }
 
@@ -89,11 +91,19 @@ record MessageFiles(Map<String, String> environment, String cluster) {
         }
     }
 
+    /** A quoted value would be shortened. */
+    private static String display(Path directory) {
+        return Messages.escapeControls(directory.toString());
+    }
+
     private static String describe(IOException failure) {
         if (failure instanceof AccessDeniedException) {
             return "permission denied";
         }
+        if (failure instanceof FileAlreadyExistsException) {
+            return "a part of that path is no directory";
+        }
         String reason = failure instanceof FileSystemException ofFile ? ofFile.getReason() : failure.getMessage();
-        return Objects.requireNonNullElse(reason, "check that path");
+        return Objects.requireNonNullElse(reason, "the path is not usable");
     }
 }

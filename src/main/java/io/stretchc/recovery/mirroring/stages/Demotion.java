@@ -352,7 +352,7 @@ final class Demotion {
                 throw lastCopy(id, absences.lost(), "nothing shows that clients deleted them there");
             }
             Optional<UnprovenDeletions.Unsaved> unsaved =
-                    new UnprovenDeletions(sites, primary, context.site(), id).save(absences.unproven());
+                    new UnprovenDeletions(sites, primary, context.site(), id).save(absences);
             if (unsaved.isPresent()) {
                 throw lastCopy(
                         id,

@@ -38,20 +38,21 @@ public final class Deletions {
     /**
      * What the comparison of a mirror with its origin has found.
      *
-     * @param unproven those of the deleted messages that must be saved
+     * @param absences says which of the deleted messages must be saved
      * @param mirrored all messages of the mirror, if any is deleted
      * @param update what it adds to the {@link LossRecord}
      */
     private record Comparison(
             StageContext.Pair pair,
             SequenceSet deleted,
-            SequenceSet unproven,
+            PossibleLosses.Absences absences,
             SequenceSet mirrored,
             Optional<UnaryOperator<LossRecord>> update,
             Optional<MirrorObstacle> obstacle) {
         static Comparison withoutDeletions(
                 StageContext.Pair pair, Optional<UnaryOperator<LossRecord>> update, Optional<MirrorObstacle> obstacle) {
-            return new Comparison(pair, SequenceSet.EMPTY, SequenceSet.EMPTY, SequenceSet.EMPTY, update, obstacle);
+            return new Comparison(
+                    pair, SequenceSet.EMPTY, PossibleLosses.Absences.NONE, SequenceSet.EMPTY, update, obstacle);
         }
 
         static Comparison failed(StageContext.Pair pair, MirrorObstacle obstacle) {
@@ -202,7 +203,7 @@ public final class Deletions {
         return new Comparison(
                 pair,
                 absent.minus(kept),
-                absences.unproven(),
+                absences,
                 mirror.stored(),
                 Optional.of(update),
                 MirrorObstacle.ofPossibleLosses(id, kept).or(() -> missing));
@@ -231,7 +232,7 @@ public final class Deletions {
         }
         try {
             Optional<UnprovenDeletions.Unsaved> unsaved =
-                    new UnprovenDeletions(sites, context.otherSite(), context.site(), id).save(found.unproven());
+                    new UnprovenDeletions(sites, context.otherSite(), context.site(), id).save(found.absences());
             SequenceSet removable =
                     unsaved.map(left -> found.deleted().minus(left.messages())).orElse(found.deleted());
             Optional<MirrorObstacle> failure = remove(id, removable, found.mirrored());

@@ -67,7 +67,7 @@ public record LateDeletions(Sites sites, StageContext context) {
                         context.state(), context.site(), former, primary, successor, history)
                 .among(absent, left);
         Optional<UnprovenDeletions.Unsaved> unsaved =
-                new UnprovenDeletions(sites, context.site(), primary, former.id()).save(absences.unproven());
+                new UnprovenDeletions(sites, context.site(), primary, former.id()).save(absences);
         if (unsaved.isPresent()) {
             throw QueryFault.lost(Messages.format(
                     """

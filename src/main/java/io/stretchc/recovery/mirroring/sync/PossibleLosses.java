@@ -65,9 +65,10 @@ public record PossibleLosses(
      *
      * @param lost those that the origin may have lost, which must stay
      * @param unproven those that count as deleted, but must be saved before their removal
+     * @param followsElection whether the report of a former leader is missing. It can have had any number of blocks
      */
-    public record Absences(SequenceSet lost, SequenceSet unproven) {
-        static final Absences NONE = new Absences(SequenceSet.EMPTY, SequenceSet.EMPTY);
+    public record Absences(SequenceSet lost, SequenceSet unproven, boolean followsElection) {
+        static final Absences NONE = new Absences(SequenceSet.EMPTY, SequenceSet.EMPTY, /* followsElection= */ false);
     }
 
     /**
@@ -88,8 +89,7 @@ public record PossibleLosses(
             return Absences.NONE;
         }
         OptionalLong lastShared = OptionalLong.of(shared.last());
-        Testimony testimony = findIn(shared, lastShared);
-        return new Absences(testimony.lost(), withoutSuperseded(findWithoutRedundancy(testimony), lastShared));
+        return withoutSuperseded(checkRedundancy(findIn(shared, lastShared)), lastShared);
     }
 
     /** Returns those of a mirror. It lists the sequences of both streams, unless their counts make that needless. */
@@ -114,35 +114,33 @@ public record PossibleLosses(
 
     /** Judges messages that the origin lacks. The copy has the newest messages. */
     Absences among(SequenceSet absent, StoredSequences original) throws QueryFault {
-        Testimony testimony = askWitnesses(absent, original, OptionalLong.empty());
-        SequenceSet unproven = findWithoutRedundancy(testimony);
+        Absences absences = checkRedundancy(askWitnesses(absent, original, OptionalLong.empty()));
         boolean areWritesPaused = origin.isParked() && copy.isMirror();
-        return new Absences(
-                testimony.lost(),
-                areWritesPaused && unproven.size() <= FEW_MESSAGES
-                        ? unproven
-                        : withoutSuperseded(unproven, OptionalLong.empty()));
+        return areWritesPaused && absences.unproven().size() <= FEW_MESSAGES
+                ? absences
+                : withoutSuperseded(absences, OptionalLong.empty());
     }
 
     /**
      * Followers show what their leader has lost, unless they have copied that loss from it. Its report shows it then, if it
      * still leads. Memory loses nothing while its server runs.
      */
-    private SequenceSet findWithoutRedundancy(Testimony testimony) throws QueryFault {
-        SequenceSet deleted = testimony.deleted();
-        if (deleted.isEmpty() || origin.isInMemory()) {
-            return SequenceSet.EMPTY;
+    private Absences checkRedundancy(Testimony testimony) throws QueryFault {
+        SequenceSet deleted = origin.isInMemory() ? SequenceSet.EMPTY : testimony.deleted();
+        if (deleted.isEmpty() || processes().ids().size() <= 1) {
+            return new Absences(testimony.lost(), deleted, /* followsElection= */ false);
         }
-        return processes().ids().size() > 1
-                ? deleted.minus(findWitnessedByLeader(deleted, testimony.report()))
-                : deleted;
+        SequenceSet beforeElection = deleted.minus(findLedThroughout(deleted, testimony.report()));
+        boolean isReportRead = testimony.report().lost().isPresent();
+        return new Absences(testimony.lost(), isReportRead ? beforeElection : deleted, !beforeElection.isEmpty());
     }
 
-    private SequenceSet withoutSuperseded(SequenceSet messages, OptionalLong lastShared) {
+    private Absences withoutSuperseded(Absences absences, OptionalLong lastShared) {
         try {
-            return messages.minus(limits().findSuperseded(messages, lastShared));
+            SequenceSet superseded = limits().findSuperseded(absences.unproven(), lastShared);
+            return new Absences(absences.lost(), absences.unproven().minus(superseded), absences.followsElection());
         } catch (QueryFault e) {
-            return messages; // A store can have too many objects to list. What is not known to be obsolete is saved.
+            return absences; // A store can have too many objects to list. What is not known to be obsolete is saved.
         }
     }
 
@@ -190,11 +188,15 @@ public record PossibleLosses(
 
     /** A leader whose report of losses was read is a witness if it has led since the messages were compared or stored. */
     private SequenceSet findWitnessedByLeader(SequenceSet absent, StoredSequences original) throws QueryFault {
+        return original.lost().isPresent() ? findLedThroughout(absent, original) : SequenceSet.EMPTY;
+    }
+
+    private SequenceSet findLedThroughout(SequenceSet absent, StoredSequences original) throws QueryFault {
         Instant compared = findLastCheckpoint();
         // A single replica has no election. If no restart explains its new process, it was moved at an unknown time.
         Optional<Instant> leaderSince =
                 original.leaderSince().or(() -> processes().lastRestart().filter(compared::isBefore));
-        if (original.lost().isEmpty() || leaderSince.isEmpty()) {
+        if (leaderSince.isEmpty()) {
             return SequenceSet.EMPTY;
         }
         // No clock can make another process look like the recorded one. The time rules out that it lost the lead

@@ -35,11 +35,15 @@ public record UnprovenDeletions(Sites sites, SiteName originSite, SiteName copyS
                 "Fix the cause, or set STRETCHC_STATE to another directory, then run this command again.";
     }
 
-    /** Returns empty if all of these messages may be removed now. */
-    public Optional<Unsaved> save(SequenceSet messages) throws QueryFault {
-        var saving = new Saving(messages);
+    /** Returns empty if all of the unproven messages may be removed now. */
+    public Optional<Unsaved> save(PossibleLosses.Absences absences) throws QueryFault {
+        var saving = new Saving(absences.unproven());
         try {
-            saving.run();
+            if (absences.followsElection()) {
+                saving.saveAll();
+            } else {
+                saving.saveUnlessPurged();
+            }
             return Optional.empty();
         } catch (MessageArchive.Unwritable e) {
             return Optional.of(new Unsaved(saving.left, String.valueOf(e.getMessage())));
@@ -59,7 +63,13 @@ public record UnprovenDeletions(Sites sites, SiteName originSite, SiteName copyS
             this.left = messages;
         }
 
-        void run() throws QueryFault, MessageArchive.Unwritable {
+        void saveAll() throws QueryFault, MessageArchive.Unwritable {
+            while (!left.isEmpty()) {
+                saveNewest(BLOCK_BYTES);
+            }
+        }
+
+        void saveUnlessPurged() throws QueryFault, MessageArchive.Unwritable {
             Optional<String> filter = Optional.empty();
             while (!left.isEmpty()) {
                 Optional<MessageArchive.Part> sample = saveNewest(SAMPLE_BYTES);

@@ -99,6 +99,16 @@ class UnprovenDeletionsTest {
     }
 
     @Test
+    void formerLeaderMayHaveLostManyBlocks() throws StretchcException {
+        sites.replicasOfEast = Set.of("a", "b", "c");
+        mirror("replicas: 1", 100, sequence -> "orders.new");
+        sites.pause(Duration.ofSeconds(1));
+        sites.election = Optional.of(sites.now());
+
+        assertThat(checkpointWithout(LongStream.rangeClosed(1, 90))).isEqualTo(between(1, 90));
+    }
+
+    @Test
     void purgeOfDistinctSubjectsIsRecognized() throws StretchcException {
         mirrorSingleReplica(100, sequence -> "orders." + sequence);
 
