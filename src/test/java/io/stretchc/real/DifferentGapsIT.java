@@ -114,6 +114,7 @@ final class DifferentGapsIT {
                                 .asInt()
                         == MESSAGES)));
         for (String server : SERVERS) {
+            peers.forEach((damage, servers) -> moveLeaderOff(cluster, damage.stream(), server));
             cluster.restartAfter(server, () -> {
                 for (Damage damage : damages) {
                     int index = peers.getOrDefault(damage, List.of()).indexOf(server);
@@ -128,6 +129,20 @@ final class DifferentGapsIT {
             });
         }
         peers.forEach((damage, servers) -> cluster.makeLeader(damage.stream(), servers.get(0)));
+    }
+
+    /** A former leader, or a peer that is behind, can catch up from a snapshot, and then takes over the gaps of its leader. */
+    private static void moveLeaderOff(FaultyCluster cluster, String stream, String server) {
+        cluster.awaitCurrent(stream);
+        if (cluster.groupOf(stream).path("leader").asText().equals(server)) {
+            cluster.makeLeader(
+                    stream,
+                    cluster.peersOf(stream).stream()
+                            .filter(peer -> !peer.equals(server))
+                            .findFirst()
+                            .orElseThrow());
+            cluster.awaitCurrent(stream);
+        }
     }
 
     private static void keepOverwritingKeys(FaultyCluster cluster) {
