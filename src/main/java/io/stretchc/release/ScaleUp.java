@@ -17,6 +17,11 @@ public final class ScaleUp {
                 : List.of(newReplicas);
     }
 
+    /** Returns whether even one new replica of a stream is elected if the server of the only old one stalls. */
+    public static boolean needsResponsiveHolder(ServerVersion version, int oldReplicas, int newReplicas) {
+        return oldReplicas == 1 && newReplicas > 1 && !ServerFact.SCALE_UP_PEERS_OBSERVE.isTrueFor(version);
+    }
+
     /** Returns whether the new, empty replicas could elect one of themselves, unless the stream first gets only one. */
     public static boolean needsInterimReplicas(ServerVersion version, int oldReplicas, int newReplicas) {
         return oldReplicas == 1

@@ -110,6 +110,8 @@ public enum ServerFact {
     COPYING_SURVIVES_SHRINKING,
     /** The only replica of a stream or consumer leads after a scale-up, however many empty peers it gets at once. */
     SCALE_UP_KEEPS_LEADER,
+    /** The new peers of a stream that is scaled up do not campaign until they have heard from a leader. */
+    SCALE_UP_PEERS_OBSERVE,
     /** A change of the replicas of a stream is first noted as desired, and then applied step by step. */
     GROUP_CHANGES_DESIRED,
     /** A replica stops at an entry that it cannot write, and HEALTHZ has the error. */

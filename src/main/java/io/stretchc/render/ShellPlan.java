@@ -9,6 +9,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.EmptyLeaderRisk;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
@@ -110,6 +111,12 @@ public final class ShellPlan {
         if (UnsafeMove.isWithheld(step)) {
             actionLines.add("fail " + quoteMessage(UnsafeMove.ONLY_BY_APPLY + " Create a new plan, and apply it."));
         } else {
+            EmptyLeaderRisk.findBackupCommand(step, plan.version())
+                    .ifPresent(
+                            backup -> actionLines.add(
+                                    backup + " || fail "
+                                            + quoteMessage(
+                                                    "the stream cannot be saved, and this step can empty it. Create a new plan, and apply it.")));
             actionLines.addAll(step.action().accept(new ShellActions(step)));
         }
 

@@ -5,6 +5,7 @@ import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.defects.Defects;
+import io.stretchc.recovery.steps.EmptyLeaderRisk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.UnsafeMove;
@@ -167,7 +168,8 @@ public record TextPlan(Screen screen, TextLines text) {
         UnaryOperator<Step> withholding = // A stored plan can have such commands.
                 UnsafeMove.withholdingCommands(view.plan().steps(), view.plan().version());
         for (StepGroup single : StepGroup.ofEachStep(view.plan())) {
-            Step step = withholding.apply(single.steps().get(0));
+            Step step = EmptyLeaderRisk.withBackupCommand(
+                    withholding.apply(single.steps().get(0)), view.plan().version());
             addTitle(single, view);
             Integer similarStep = firstNumberByKey.putIfAbsent(StepGroup.similarityKey(step), single.firstNumber());
             if (similarStep == null) {

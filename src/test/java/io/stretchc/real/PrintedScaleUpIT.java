@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ScaleCommands;
 import io.stretchc.recovery.plan.context.Lists;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +22,34 @@ import org.junit.jupiter.api.io.TempDir;
 final class PrintedScaleUpIT {
     private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 3, 21_760);
     private static final List<String> SERVERS = List.of("n1", "n2", "n3");
+
+    @Test
+    @Tag("long")
+    void aPrintedScaleUpRunsOnlyAfterItsBackup(@TempDir Path home) throws Exception {
+        assumeTrue(NatsCli.find().isPresent(), "needs the nats CLI");
+        try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.11.17", 3, SHAPE.firstPort()), home)) {
+            cluster.createStream("S", "subjects: [s], num_replicas: 1");
+            assertThat(cluster.publish("s", 1)).isTrue();
+            ClusterSnapshot snapshot = cluster.query("observe").snapshot();
+            List<String> commands = ScaleCommands.of(
+                            snapshot, snapshot.stream("APP", "S").orElseThrow())
+                    .scale(1, 2);
+            Path backups = Files.createDirectory(home.resolve("backups"));
+
+            cluster.runAsOwner(
+                    NatsCli.find().orElseThrow(),
+                    Lists.concat(List.of("mktemp() { echo /dev/null/backup; }"), commands));
+            assertThat(cluster.peersOf("S")).hasSize(1);
+
+            assertSucceeds(
+                    cluster.runAsOwner(NatsCli.find().orElseThrow(), Lists.concat(List.of("cd " + backups), commands)));
+            cluster.awaitCurrent("S");
+            assertThat(cluster.peersOf("S")).hasSize(2);
+            assertThat(cluster.stretchc("restore-stream", backups.toString(), "--check")
+                            .out())
+                    .contains("1 message");
+        }
+    }
 
     @Test
     void printedCommandsScaleAStreamAndAPlanItsConsumer(@TempDir Path home) throws Exception {

@@ -55,13 +55,22 @@ final class SystemView implements AutoCloseable {
         }
     }
 
-    /** Needs nats-server 2.11 or later. */
+    /** Before 2.11, a step-down that names the next leader is rejected, so one without a name follows. */
     void moveMetaLeaderTo(String server) {
         await().until(() -> {
-            requestAll("$JS.API.META.LEADER.STEPDOWN", "{\"placement\":{\"preferred\":\"" + server + "\"}}");
-            return metaLeaders().stream()
-                    .anyMatch(leader -> leader.at("/server/name").asText().equals(server));
+            String subject = "$JS.API.META.LEADER.STEPDOWN";
+            boolean isRejected = requestAll(subject, "{\"placement\":{\"preferred\":\"" + server + "\"}}").stream()
+                    .anyMatch(reply -> reply.has("error"));
+            if (isRejected && !isMetaLeader(server)) {
+                requestAll(subject, "");
+            }
+            return isMetaLeader(server);
         });
+    }
+
+    private boolean isMetaLeader(String server) {
+        return metaLeaders().stream()
+                .anyMatch(leader -> leader.at("/server/name").asText().equals(server));
     }
 
     /** Returns the JSZ replies of the servers that claim to lead the meta group. */

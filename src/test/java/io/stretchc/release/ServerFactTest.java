@@ -65,6 +65,7 @@ class ServerFactTest {
         COPYING_SURVIVES_GROWTH      2.8.99  | 2.9.0 -- 2.10.14 | 2.10.15 -- 2.15.2 | 2.15.3
         COPYING_SURVIVES_SHRINKING   2.8.99  | 2.9.0 -- 2.10.14 | 2.10.15 -- 2.14.99 | 2.15.0
         SCALE_UP_KEEPS_LEADER        2.14.7  | 2.14.8 -- 2.14.99 | 2.15.0 -- 2.15.0 | 2.15.1
+        SCALE_UP_PEERS_OBSERVE       2.11.99 | 2.12.0
         GROUP_CHANGES_DESIRED        2.14.99 | 2.15.0
         WRITE_ERRORS_STOP_REPLICAS   2.13.99 | 2.14.0
         DESIRED_GROUPS_RESPECTED     2.14.6  | 2.14.7

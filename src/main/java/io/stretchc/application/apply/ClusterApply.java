@@ -73,6 +73,7 @@ final class ClusterApply implements ApplyTarget {
     private final LiveTopology topology;
     private final ApplyHosts hosts;
     private final ApplyCluster cluster;
+    private final SafetyCopyDirectory safetyCopies;
 
     /** The plan that is in effect when the run begins: the approved one, or a successor from the journal. */
     private final Plan plan;
@@ -111,6 +112,7 @@ final class ClusterApply implements ApplyTarget {
         this.topology = hosts.topology();
         this.cluster =
                 new ApplyCluster(options.connection(), console, found.topology(), plan, backups, context.lockHolder());
+        this.safetyCopies = new SafetyCopyDirectory(console, options.connection(), found, source.file());
     }
 
     /** A plan that was created for one mirrored site alone must not let that site accept writes. */
@@ -174,6 +176,7 @@ final class ClusterApply implements ApplyTarget {
         }
         hosts.checkStartIsSafe();
         ClusterSnapshot snapshot = lockAndObserve();
+        refuseIfEmptied(snapshot);
         boolean resumesFromJournal = mayHaveChangedCluster();
         if (!resumesFromJournal) {
             hosts.checkClusterIsNew(snapshot);
@@ -188,6 +191,14 @@ final class ClusterApply implements ApplyTarget {
         checkMovesCanBeCancelled(decision, snapshot);
         checked = new Checked(snapshot, decision, lostServers, resumesFromJournal);
         return Optional.empty();
+    }
+
+    /** A failover or a promotion must not wait for one stream. Its verification reports the loss. */
+    private void refuseIfEmptied(ClusterSnapshot snapshot) throws ApplyFailure {
+        Optional<String> refusal = safetyCopies.findRefusal(snapshot);
+        if (refusal.isPresent() && !isStage && !PlanGoal.of(plan).isFailover()) {
+            throw ApplyFailure.refused(Reason.REQUIRED_REPLICA_LOST, "%s", refusal.get());
+        }
     }
 
     /** A stage can be part of a promotion, which must not wait for one stream. */
@@ -409,7 +420,8 @@ final class ClusterApply implements ApplyTarget {
                     consent,
                     Objects.requireNonNullElse(options.moves(), DEFAULT_MOVES),
                     options.moveMegabytes() * BYTES_PER_MEGABYTE,
-                    Objects.requireNonNullElse(options.moves(), DEFAULT_RECOVERING_GROUPS));
+                    Objects.requireNonNullElse(options.moves(), DEFAULT_RECOVERING_GROUPS),
+                    new SafetyBackups(console, options, plan, cluster, safetyCopies));
             var engine = new ReplanningEngine(setup, progress, threads, replanner);
             if (checked().decision() instanceof Decision.Replace replacement) {
                 engine.continueWith(replacement.successor(), replacement.reason());

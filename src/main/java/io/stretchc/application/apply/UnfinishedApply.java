@@ -12,7 +12,6 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.Directories;
@@ -26,7 +25,6 @@ import io.stretchc.recovery.run.resume.SuccessorJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,22 +37,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class UnfinishedApply {
     private static final Logger LOG = LoggerFactory.getLogger(UnfinishedApply.class);
-    private static final int KEY_BYTES = 8;
 
     private final Console console;
     private final Optional<Path> file;
 
-    /** Clusters of the same name differ in the directory of their topology, or one of them is a lab. */
     public UnfinishedApply(Console console, LiveTopology topology, Path topologyFile) {
         this.console = console;
-        String identity = String.join(
-                "\n",
-                topology.topology().backbone().name(),
-                String.valueOf(topologyFile.toAbsolutePath().normalize().getParent()),
-                String.valueOf(topology.localCluster().isPresent()));
         this.file = Directories.findState(console.environment())
-                .map(state -> state.resolve("applies")
-                        .resolve(HexFormat.of().formatHex(Sha256.bytes(identity), 0, KEY_BYTES) + ".json"));
+                .map(state -> state.resolve("applies").resolve(StateKey.ofCluster(topology, topologyFile) + ".json"));
     }
 
     /** Records a run that is about to change servers. A later run replaces the record. */

@@ -1,6 +1,7 @@
 package io.stretchc.application.plan;
 
 import io.stretchc.application.apply.JournalFile;
+import io.stretchc.application.apply.SafetyCopyDirectory;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -31,6 +32,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import io.stretchc.recovery.steps.Step;
@@ -350,7 +352,24 @@ public final class PlanCreator {
         if (goal.coversWholeTopology(result)) {
             result = mentionVersionDifference(result, topology, planning.input());
         }
+        refuseIfEmptied(topology, planning.input().snapshot(), result);
         return new Outcome(topology, planning.input(), result, goal.unseenServers());
+    }
+
+    /** A failover must not wait for one stream. */
+    private void refuseIfEmptied(LiveTopology topology, ClusterSnapshot snapshot, PlanResult result) {
+        if (request.snapshot() != null) {
+            return;
+        }
+        boolean isFailover = result instanceof PlanResult.Planned planned
+                && PlanGoal.of(planned.plan()).isFailover();
+        Optional<String> refusal = new SafetyCopyDirectory(
+                        console, request.connection(), topology, Path.of(request.file()))
+                .findRefusal(snapshot);
+        if (refusal.isPresent() && !isFailover && !(result instanceof PlanResult.Refused)) {
+            throw new CommandExitException(ExitCode.REFUSED, refusal.get());
+        }
+        refusal.ifPresent(text -> console.say("Warning: " + text));
     }
 
     private PlanResult mentionVersionDifference(PlanResult result, LiveTopology topology, PlanInput input) {

@@ -120,11 +120,11 @@ public final class StopCheck {
         QuorumImpact impact = safety.impactOn(stream);
         if (onlyReplica.isPresent()) {
             ServerName server = onlyReplica.get().server();
-            String remedy = ScaleCommands.of(snapshot, stream).nextEdit(FAULT_TOLERANT_REPLICAS);
+            String remedy = ScaleCommands.of(snapshot, stream).adviseNextEdit(FAULT_TOLERANT_REPLICAS);
             long messages = onlyReplica.get().messages();
             add(Kind.ONLY_IN_MEMORY, subject, """
                     %s would lose %s [message|messages]: it uses memory storage, and its only replica is on `%s`.
-                    Add replicas with `%s`, then run this command again.""", name, messages, server, remedy);
+                    To add replicas, %s, then run this command again.""", name, messages, server, remedy);
         } else if (impact.losesPeer() && !isHaltedOnDisk(stream)) {
             reportImpact(subject, name, stream.members(), impact, adviseThirdReplica(stream));
         }
@@ -155,8 +155,8 @@ public final class StopCheck {
         boolean isCurrent = stream.members().stream().allMatch(Member::keepsUp)
                 && stream.consumers().stream().filter(ConsumerState::durable).allMatch(StopCheck::hasCurrentReplicas);
         return isCurrent
-                ? " Add a third replica with `"
-                        + ScaleCommands.of(snapshot, stream).nextEdit(FAULT_TOLERANT_REPLICAS) + "`."
+                ? " To add a third replica, "
+                        + ScaleCommands.of(snapshot, stream).adviseNextEdit(FAULT_TOLERANT_REPLICAS) + "."
                 : " It can get a third replica when it and its consumers are current.";
     }
 

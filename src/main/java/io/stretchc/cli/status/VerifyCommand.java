@@ -1,5 +1,6 @@
 package io.stretchc.cli.status;
 
+import io.stretchc.application.apply.SafetyCopyDirectory;
 import io.stretchc.application.importer.RunningSettings;
 import io.stretchc.application.mirroring.MirroredSource;
 import io.stretchc.application.plan.RecommendationPresenter;
@@ -19,6 +20,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Instruction.Stretchc;
+import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.cluster.status.assessment.StatusReader;
 import io.stretchc.cluster.status.checks.CheckContext;
@@ -33,6 +35,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.status.MirroringChecks;
 import io.stretchc.recovery.mirroring.status.MirroringStatus;
 import io.stretchc.render.status.VerifyView;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,13 +112,13 @@ public final class VerifyCommand extends AbstractCommand {
         if (mirrored.isPresent()) {
             return verifyMirrored(console, mirrored.get());
         }
-        return source.compareWithHosts(
-                console, file, (topology, live) -> verify(console, topology, live, source.clusterArguments(file)));
+        return source.compareWithHosts(console, file, (topology, live) -> verify(console, file, topology, live));
     }
 
-    private ExitCode verify(Console console, LiveTopology declared, LiveSource live, String clusterArguments)
+    private ExitCode verify(Console console, String file, LiveTopology declared, LiveSource live)
             throws QueryFault, CredentialsException {
-        Result result = check(console, declared, live, clusterArguments, UnaryOperator.identity());
+        String clusterArguments = source.clusterArguments(file);
+        Result result = check(console, file, declared, live, clusterArguments, UnaryOperator.identity());
         return report(console, result.topology(), result.snapshot(), result.view(), clusterArguments);
     }
 
@@ -133,7 +136,12 @@ public final class VerifyCommand extends AbstractCommand {
                         file.name(),
                         site.topology(),
                         topology -> check(
-                                site.console(), topology, site.live(), both.arguments(), SiteLink::withoutOrigins));
+                                site.console(),
+                                file.name(),
+                                topology,
+                                site.live(),
+                                both.arguments(),
+                                SiteLink::withoutOrigins));
                 sites.put(site.name(), result.view());
             }
             var checks = new MirroringChecks(observation.mirroring(), observation.state());
@@ -164,6 +172,7 @@ public final class VerifyCommand extends AbstractCommand {
      */
     private Result check(
             Console console,
+            String file,
             LiveTopology loaded,
             LiveSource live,
             String clusterArguments,
@@ -195,6 +204,7 @@ public final class VerifyCommand extends AbstractCommand {
                     findings = HealthChecks.evaluateInvariants(context);
                 }
                 var all = new ArrayList<>(findings);
+                all.addAll(findEmptiedStreams(console, file, loaded, snapshot));
                 ReplacementResolver replacements = ReplacementResolver.of(declared.topology(), snapshot);
                 declared.hosts().ifPresent(hosts -> all.addAll(new FailoverReadiness(hosts).check(replacements)));
                 List<ServerName> removed = findRemovedServers(console, declared, context, clusterArguments);
@@ -208,6 +218,21 @@ public final class VerifyCommand extends AbstractCommand {
             survey = live.survey();
             snapshot = survey.snapshot();
         }
+    }
+
+    private List<Finding> findEmptiedStreams(
+            Console console, String file, LiveTopology topology, ClusterSnapshot snapshot) {
+        if (!source.isLive()) {
+            return List.of();
+        }
+        var copies = new SafetyCopyDirectory(console, source.connectionOptions.connection(), topology, Path.of(file));
+        return copies.findEmptied(snapshot).entrySet().stream()
+                .map(loss -> new Finding(
+                        Invariant.IV302,
+                        "stream " + Messages.sanitize(loss.getKey().path()),
+                        Verdict.BROKEN,
+                        loss.getValue()))
+                .toList();
     }
 
     /** Only the planner can tell servers that a failover removed from those that are new in the topology. */

@@ -17,6 +17,10 @@ public record ScaleCommands(ServerVersion version, StreamState stream) {
     /** The fewest replicas that keep a quorum without one of them. */
     public static final int FAULT_TOLERANT_REPLICAS = 3;
 
+    /** A shell comment that stands in place of the commands. */
+    private static final String ONLY_BY_APPLY =
+            "# On this version, only stretchc apply can scale up a memory stream with one replica safely.";
+
     private static final int CONSUMERS_PER_PAGE = 256;
     private static final String HAS_CURRENT_FOLLOWER = "[.cluster.replicas[]?.current] == [true]";
 
@@ -28,13 +32,39 @@ public record ScaleCommands(ServerVersion version, StreamState stream) {
         return new ScaleCommands(snapshot.oldestVersion().orElse(ServerFact.SUPPORTED.since()), stream);
     }
 
-    /** Returns the one command towards a number of replicas that is safe while the present ones are current. */
-    public String nextEdit(int replicas) {
-        return edit("--replicas="
-                + ScaleUp.stages(version, stream.config().replicas(), replicas).get(0));
+    /**
+     * Returns the next thing to do towards a number of replicas that is safe while the present ones are current, as an
+     * imperative clause.
+     */
+    public String adviseNextEdit(int replicas) {
+        int present = stream.config().replicas();
+        int next = ScaleUp.stages(version, present, replicas).get(0);
+        return needsApply(present, next)
+                ? "declare them in the topology and apply that"
+                : "run `" + afterBackup(present, next, edit("--replicas=" + next)) + "`";
     }
 
-    /** Returns the same for a consumer with one replica. */
+    /** Returns whether no command is safe: only {@code apply} can undo the scale-up in time, and no backup is possible. */
+    public boolean needsApply(int oldReplicas, int newReplicas) {
+        return ScaleUp.needsResponsiveHolder(version, oldReplicas, newReplicas)
+                && stream.config().isMemoryStorage();
+    }
+
+    /** Returns the command that saves a stream. A repetition must not overwrite the backup, so its directory is new. */
+    public static String backUp(String stream, List<String> options) {
+        var words = new ArrayList<>(List.of("nats stream backup"));
+        options.stream().map(DisplayedArgument::quote).forEach(words::add);
+        return String.join(" ", words) + " " + operands(stream) + " \"$(mktemp -d backup.XXXXXX)\"";
+    }
+
+    /** Puts a backup before an edit that can empty the stream. */
+    private String afterBackup(int oldReplicas, int newReplicas, String edit) {
+        return ScaleUp.needsResponsiveHolder(version, oldReplicas, newReplicas)
+                ? backUp(stream.name(), List.of()) + " && " + edit
+                : edit;
+    }
+
+    /** Returns the command towards a number of replicas for a consumer with one. */
     public String nextConsumerEdit(String consumer, int replicas) {
         return "nats consumer edit --replicas="
                 + ScaleUp.stages(version, 1, replicas).get(0) + " " + operands(stream.name(), consumer);
@@ -47,12 +77,17 @@ public record ScaleCommands(ServerVersion version, StreamState stream) {
 
     /** Like {@link #scale(int, int)}, with another command that sets a number of replicas. */
     public List<String> scale(int oldReplicas, int newReplicas, IntFunction<String> edit) {
+        if (needsApply(oldReplicas, newReplicas)) {
+            return List.of(ONLY_BY_APPLY);
+        }
         var commands = new ArrayList<String>();
+        int present = oldReplicas;
         for (int replicas : ScaleUp.stages(version, oldReplicas, newReplicas)) {
             if (!commands.isEmpty()) {
                 commands.add(awaitSecondReplicas());
             }
-            commands.add(edit.apply(replicas));
+            commands.add(afterBackup(present, replicas, edit.apply(replicas)));
+            present = replicas;
         }
         return commands;
     }

@@ -274,7 +274,10 @@ public record LossEntry(
         REPLICA_DAMAGED,
         /** The replicas differ, and the plan may discard messages that only some have, or bring deleted ones back. */
         @JsonProperty("replica_discarded")
-        REPLICA_DISCARDED;
+        REPLICA_DISCARDED,
+        /** The only replica gets an empty peer without being saved. It is lost if its server stalls just as the run ends. */
+        @JsonProperty("single_unsaved")
+        SINGLE_UNSAVED;
 
         /** Classifies a stream by the number of its surviving replicas and the size of its Raft group. */
         public static Impact of(int survivingReplicas, int groupSize) {
@@ -290,9 +293,13 @@ public record LossEntry(
             return survivingReplicas == 1 ? ONE_COPY_ALIVE : MINORITY_ALIVE;
         }
 
-        /** Returns whether every acknowledged message is left. */
+        /** Returns whether every acknowledged message is left when the plan has run to its end. */
         public boolean keepsAllMessages() {
-            return this == MAJORITY_ALIVE || this == SINGLE_ALIVE || this == REPLICA_DAMAGED || isReducedRedundancy();
+            return this == MAJORITY_ALIVE
+                    || this == SINGLE_ALIVE
+                    || this == SINGLE_UNSAVED
+                    || this == REPLICA_DAMAGED
+                    || isReducedRedundancy();
         }
 
         /** Returns whether the entry is about differences between the reachable replicas. */

@@ -352,6 +352,7 @@ public record Plan(
         Stream<StreamId> messages = losses.stream()
                 .filter(loss -> loss.deleted() != null
                         || loss.impact() == LossEntry.Impact.REPLICA_DISCARDED
+                        || loss.impact() == LossEntry.Impact.SINGLE_UNSAVED
                         || (!expectsSiteToRejoin() && !loss.impact().keepsAllMessages()))
                 .map(LossEntry::id);
         Stream<StreamId> positions = consumers.stream()

@@ -1,7 +1,11 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StreamState;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * A request to the cluster or the driver that performs a step or a repair. Creating a call has no effect; {@link
@@ -10,16 +14,37 @@ import java.time.Duration;
  * @param detail the description for the journal
  * @param retryInterval how long to wait for the effect of a successful call before it is repeated
  * @param operation what {@link #make} does
+ * @param streamsToSave those that need {@link SafetyCopies} before the call is made
  */
-public record Call(String detail, Duration retryInterval, Making operation) {
+public record Call(String detail, Duration retryInterval, Making operation, List<StreamState> streamsToSave) {
+    /** Creates a call that needs no safety copy. */
+    public Call(String detail, Duration retryInterval, Making operation) {
+        this(detail, retryInterval, operation, List.of());
+    }
+
     /** Makes the call, and waits for its reply. */
     public Reply make() throws QueryFault {
         return operation.make();
     }
 
+    /** Returns the call that first saves the streams, and fails for a retry if it is outdated by then. */
+    public Call afterSaving(SafetyCopies copies, BooleanSupplier isOutdated) {
+        return new Call(detail, retryInterval, () -> {
+            for (StreamState stream : streamsToSave) {
+                Optional<Reply> failure = copies.save(stream);
+                if (failure.isPresent()) {
+                    return failure.get();
+                }
+            }
+            return !streamsToSave.isEmpty() && isOutdated.getAsBoolean()
+                    ? Reply.transientFailure("the stream is saved, and is checked again before its change")
+                    : make();
+        });
+    }
+
     /** Returns the same call with another interval. */
     Call withRetryInterval(Duration interval) {
-        return new Call(detail, interval, operation);
+        return new Call(detail, interval, operation, streamsToSave);
     }
 
     /** Makes the call, on another thread than the engine's. */

@@ -111,6 +111,7 @@ public final class Engine {
      *     Streams that do not accept writes do not count, because clients cannot use them until they have moved
      * @param maxRecoveringGroups streams that do not accept writes may exceed {@code maxConcurrentMoves} while the moving
      *     streams and their consumers are at most this many, and fit into {@code maxMovingBytes}
+     * @param safetyCopies saves a stream with one replica before it gets a second peer
      */
     public record Setup(
             Plan plan,
@@ -124,8 +125,9 @@ public final class Engine {
             Consent consent,
             int maxConcurrentMoves,
             long maxMovingBytes,
-            int maxRecoveringGroups) {
-        /** Creates a setup with the same limit for all moves. */
+            int maxRecoveringGroups,
+            SafetyCopies safetyCopies) {
+        /** Creates a setup with the same limit for all moves, and without safety copies. */
         public Setup(
                 Plan plan,
                 ResolvedTopology topology,
@@ -150,7 +152,8 @@ public final class Engine {
                     consent,
                     maxConcurrentMoves,
                     maxMovingBytes,
-                    maxConcurrentMoves);
+                    maxConcurrentMoves,
+                    SafetyCopies.NONE);
         }
 
         /** Returns this setup for another plan. */
@@ -167,7 +170,8 @@ public final class Engine {
                     consent,
                     maxConcurrentMoves,
                     maxMovingBytes,
-                    maxRecoveringGroups);
+                    maxRecoveringGroups,
+                    safetyCopies);
         }
     }
 

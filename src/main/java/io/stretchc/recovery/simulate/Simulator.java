@@ -43,7 +43,7 @@ public final class Simulator {
     static List<LossEntry> findAbandonedReplicas(Plan plan) {
         return plan.losses().stream()
                 .filter(loss -> loss.impact() != LossEntry.Impact.MESSAGES_DELETED && !loss.isLostWithMemory())
-                .filter(loss -> !loss.impact().isAboutDamage())
+                .filter(loss -> !loss.impact().isAboutDamage() && loss.impact() != LossEntry.Impact.SINGLE_UNSAVED)
                 .toList();
     }
 

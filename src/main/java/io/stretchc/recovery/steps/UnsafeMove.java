@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Decides whether the move of a stream can elect an empty leader; see {@link ServerFact#GROUP_CHANGES_DESIRED}. Only {@code
- * apply} can cancel such a move in time, so stretchc prints no command for it. A backup would not do: it lacks what
- * clients publish later.
+ * apply} can cancel such a move in time, so stretchc prints no command for it. A backup alone would not do: the move
+ * deletes the old replica, with what clients have published since.
  */
 public final class UnsafeMove {
     public static final String ONLY_BY_APPLY =

@@ -118,6 +118,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
             case FEWER_SITES -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "replicas in fewer sites");
             case FEWER_REPLICAS -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "fewer replicas");
             case REPLICA_DISCARDED -> row(loss, Severity.PARTIAL_LOSS, describeDifference(loss), "replicas differ");
+            case SINGLE_UNSAVED -> row(loss, Severity.PARTIAL_LOSS, "all, if apply is killed", "cannot be saved");
             case REPLICA_DAMAGED -> row(loss, Severity.NONE, "none", "a complete replica is kept");
             case MAJORITY_ALIVE -> row(loss, Severity.NONE, "none", "majority survives");
             case SINGLE_ALIVE -> row(loss, Severity.NONE, "none", "its only replica is up");

@@ -114,6 +114,12 @@ class StopCheckTest {
         cache.replicas = 1;
         cache.storage = "memory";
         assertThat(obstacles(world.with("cache", cache), "us_3").toString())
+                .contains("declare them in the topology")
+                .doesNotContain("--replicas");
+
+        ClusterFixture newer = ClusterFixture.healthy().with("cache", cache);
+        newer.snapshot().servers().forEach(server -> newer.server(server.name().text()).version = "2.12.15");
+        assertThat(obstacles(newer, "us_3").toString())
                 .contains("--replicas=2 cache")
                 .doesNotContain("--replicas=3");
 

@@ -154,7 +154,8 @@ public final class SimulatedRun {
                 new Consent("id", "somebody", new TreeMap<>(), copies),
                 moves,
                 movingBytes,
-                recoveringGroups);
+                recoveringGroups,
+                SafetyCopies.NONE);
     }
 
     EndCheck endCheck(Plan plan) {

@@ -73,9 +73,9 @@ final class FlowChecks {
     private static void checkReportedOrigins(CheckContext context, StreamState stream, FindingCollector findings) {
         boolean hasOneMember = stream.members().size() == 1;
         String name = DisplayedArgument.quote(stream.name());
-        String scaleUpRemedy =
-                ", run `" + ScaleCommands.of(context.snapshot(), stream).nextEdit(ScaleCommands.FAULT_TOLERANT_REPLICAS)
-                        + "`, wait for the new replicas, then run `nats stream cluster step-down " + name + "`.";
+        String scaleUpRemedy = ", "
+                + ScaleCommands.of(context.snapshot(), stream).adviseNextEdit(ScaleCommands.FAULT_TOLERANT_REPLICAS)
+                + ", wait for the new replicas, then run `nats stream cluster step-down " + name + "`.";
         for (StreamState.Origin origin : stream.live().origins()) {
             String text = origin.describe();
 

@@ -36,7 +36,8 @@ public final class LossReport {
                     MEMORY_EMPTIED,
                     STREAM_DELETED,
                     REPLICA_DAMAGED,
-                    REPLICA_DISCARDED -> "No message is lost: the only replica is up.";
+                    REPLICA_DISCARDED,
+                    SINGLE_UNSAVED -> "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
     }
@@ -79,7 +80,8 @@ public final class LossReport {
                     MEMORY_EMPTIED,
                     STREAM_DELETED,
                     REPLICA_DAMAGED,
-                    REPLICA_DISCARDED -> "No message is lost: the only replica is up.";
+                    REPLICA_DISCARDED,
+                    SINGLE_UNSAVED -> "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
     }

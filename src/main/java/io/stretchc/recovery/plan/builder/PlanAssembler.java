@@ -93,6 +93,7 @@ final class PlanAssembler {
         insertResumeCopyingSteps();
         insertLeaderMovesForCopyingStreams();
         new OriginsFirst(context, builder).reorderLeaderMoves();
+        new UnsavedStreams(context, scenario, builder).insertStoreBackup();
         Map<StepId, MemoryLosses> inMemory = MemoryLosses.ofSteps(sequence.steps(), context.snapshot());
         List<Step> steps = withholdUnsafeCommands(completeIrreversibleSteps(inMemory.keySet()));
         var damagedStreams = new DamagedStreams(context, scenario, steps);
@@ -307,6 +308,7 @@ final class PlanAssembler {
             losses.replaceAll(loss -> copyingStreams.mentionSurvivingCopies(loss, context.version()));
         }
         losses.addAll(damagedStreams.findLosses());
+        losses.addAll(new UnsavedStreams(context, scenario, builder).findLosses());
         inMemory.stream().flatMap(lost -> lost.streams().stream()).distinct().forEach(losses::add);
         losses.sort(LossEntry.LARGEST_FIRST);
         return List.copyOf(losses);

@@ -41,9 +41,12 @@ public record OwnerEdits(PlanningContext context, StreamAssessment stream) {
 
     /** Returns the commands that give a stream its second replica, move it once that is current, and add the others. */
     public List<String> growAndMove(List<String> tags, int replicas) {
-        var commands = new ArrayList<String>();
-        commands.add(setReplicas(ScaleUp.INTERIM_REPLICAS));
-        commands.add(new ScaleCommands(context.version(), stream.state()).awaitSecondReplicas());
+        var scaling = new ScaleCommands(context.version(), stream.state());
+        var commands = new ArrayList<>(scale(1, ScaleUp.INTERIM_REPLICAS));
+        if (scaling.needsApply(1, ScaleUp.INTERIM_REPLICAS)) {
+            return commands;
+        }
+        commands.add(scaling.awaitSecondReplicas());
         commands.add(move(tags, ScaleUp.INTERIM_REPLICAS));
         if (replicas > ScaleUp.INTERIM_REPLICAS) {
             commands.add(edit(List.of("--replicas=" + replicas), tags, replicas));

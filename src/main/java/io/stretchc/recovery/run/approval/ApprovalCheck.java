@@ -371,6 +371,11 @@ public final class ApprovalCheck {
     // Messages
 
     private boolean covers(LossEntry loss) {
+        if (loss.impact() == Impact.SINGLE_UNSAVED) {
+            return allows(Allowance.ABANDON_UNLISTED_REPLICAS)
+                    || allows(Allowance.RISKS_OF_STAGE)
+                    || lossesOf(loss.id()).stream().anyMatch(other -> other.impact() == loss.impact());
+        }
         return shows(loss)
                 || (allows(Allowance.RISKS_OF_STAGE) && loss.deleted() != null)
                 || (severity(loss) > 0 && lossesOf(loss.id()).isEmpty() && mayAbandonReplicasOf(loss.id()));

@@ -159,6 +159,7 @@ public final class PlanDifferences {
         var losses = new LinkedHashMap<String, LossEntry>();
         plan.losses().stream()
                 .filter(l -> !l.impact().isReducedRedundancy() && l.deleted() == null)
+                .filter(l -> l.impact() != LossEntry.Impact.SINGLE_UNSAVED)
                 .forEach(l -> losses.put(StreamPath.of(l.account(), l.stream()), l));
         return losses;
     }

@@ -384,11 +384,12 @@ public record ActionCalls(
                 .flatMap(state -> chooseSource(state, action.sources()))
                 .map(action::payload)
                 .map(payload -> new Call(action.subject() + " " + payload, REPLICA_MOVE_RETRY_INTERVAL, () -> {
-                    Optional<SingleReplicaMove> single = asSingleReplicaMove(action);
+                    Optional<SingleReplicaChange> single = asSingleReplicaChange(action);
                     return single.isPresent()
                             ? single.get().moveReplica(action.subject(), payload, ActionCalls::toMoveReply)
                             : toMoveReply(api().request(SYSTEM_ACCOUNT, action.subject(), payload));
-                }));
+                }))
+                .map(call -> withSafetyCopy(action, call));
     }
 
     private static Call.Reply toMoveReply(Response response) {
@@ -441,18 +442,29 @@ public record ActionCalls(
                         .orElse("");
         UnaryOperator<String> change = config -> StreamRequest.withCluster(
                 StreamRequest.withPlacement(config, action.tags(), recordsFormerPlacement(stream)), action.cluster());
-        Optional<SingleReplicaMove> single = asSingleReplicaMove(action);
+        Optional<SingleReplicaChange> single = asSingleReplicaChange(action);
         return single.isPresent()
-                ? updater().update(single.get(), description, change)
+                ? updater().update(single.get(), description, change).map(call -> withSafetyCopy(action, call))
                 : updater().update(stream, description, change, response -> recordMoveResponse(stream, response));
     }
 
-    private Optional<SingleReplicaMove> asSingleReplicaMove(StreamAction move) {
-        return SingleReplicaMove.findHolder(move, snapshot, version)
-                .flatMap(holder -> move.stream()
+    private Optional<SingleReplicaChange> asSingleReplicaChange(StreamAction action) {
+        return SingleReplicaChange.findHolder(action, snapshot, version)
+                .flatMap(holder -> action.stream()
                         .in(snapshot)
-                        .map(state -> new SingleReplicaMove(
-                                api(), move.stream(), holder, state.config().placementTags())));
+                        .map(state -> new SingleReplicaChange(
+                                api(),
+                                action.stream(),
+                                holder,
+                                state.config().placementTags(),
+                                state.live().raftGroup())));
+    }
+
+    private Call withSafetyCopy(StreamAction action, Call call) {
+        List<StreamState> streams =
+                asSingleReplicaChange(action).flatMap(single -> action.stream().in(snapshot)).stream()
+                        .toList();
+        return new Call(call.detail(), call.retryInterval(), call.operation(), streams);
     }
 
     private void recordMoveResponse(StreamId stream, Response response) {
@@ -469,14 +481,14 @@ public record ActionCalls(
         boolean isDeclared = findDeclared(action.stream())
                 .filter(spec -> spec.replicas() == replicas)
                 .isPresent();
-        return updater()
-                .update(
-                        action.stream(),
-                        "replicas " + replicas,
-                        config -> isDeclared
-                                ? StreamRequest.withDeclaredReplicas(config, replicas)
-                                : StreamRequest.withReplicas(
-                                        config, replicas, recordsFormerPlacement(action.stream())));
+        String description = "replicas " + replicas;
+        UnaryOperator<String> change = config -> isDeclared
+                ? StreamRequest.withDeclaredReplicas(config, replicas)
+                : StreamRequest.withReplicas(config, replicas, recordsFormerPlacement(action.stream()));
+        Optional<SingleReplicaChange> single = asSingleReplicaChange(action);
+        return single.isPresent()
+                ? updater().scaleUp(single.get(), description, change).map(call -> withSafetyCopy(action, call))
+                : updater().update(action.stream(), description, change);
     }
 
     private boolean recordsFormerPlacement(StreamId stream) {

@@ -84,7 +84,7 @@ public record JetStreamApi(Cluster cluster) {
         return response;
     }
 
-    private ClusterQuery connectionTo(String account) throws QueryFault {
+    ClusterQuery connectionTo(String account) throws QueryFault {
         if (account.equals(SYSTEM_ACCOUNT)) {
             return cluster.system();
         }

@@ -15,13 +15,14 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.recovery.steps.UnsafeMove;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out before a run whether a {@link SingleReplicaMove} would be refused for lack of a connection to another server. */
+/** Finds out before a run whether the move of a {@link SingleReplicaChange} would be refused for lack of a connection to another server. */
 public record MovePreflight(Cluster cluster, ClusterSnapshot snapshot) {
     private record Route(ServerName avoided, String account) {}
 
@@ -33,8 +34,11 @@ public record MovePreflight(Cluster cluster, ClusterSnapshot snapshot) {
         var tried = new HashSet<Route>();
         for (Step step : findPredictableSteps(plan, progress, pauseAfter)) {
             StreamId stream = step.action().stream();
-            Optional<ServerState> holder = SingleReplicaMove.findHolder(step.action(), snapshot, plan.version());
-            if (stream == null || holder.isEmpty() || hasItsResult(step)) {
+            Optional<ServerState> holder = SingleReplicaChange.findHolder(step.action(), snapshot, plan.version());
+            if (stream == null
+                    || holder.isEmpty()
+                    || !UnsafeMove.isMadeBy(step.action(), 1, plan.version())
+                    || hasItsResult(step)) {
                 continue;
             }
             List<String> accounts = step.action().is(Trait.USES_SYSTEM_ACCOUNT)
@@ -42,7 +46,7 @@ public record MovePreflight(Cluster cluster, ClusterSnapshot snapshot) {
                     : List.of(SYSTEM_ACCOUNT, stream.account());
             for (String account : accounts) {
                 if (tried.add(new Route(holder.get().name(), account)) && !canConnect(holder.get(), account)) {
-                    return Optional.of(SingleReplicaMove.describeMissingConnection(stream, holder.get()));
+                    return Optional.of(SingleReplicaChange.describeMissingConnection(stream, holder.get()));
                 }
             }
         }

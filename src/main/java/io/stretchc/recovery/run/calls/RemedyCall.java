@@ -37,7 +37,10 @@ public final class RemedyCall {
         return Optional.of(new Call(
                 parts.stream().map(part -> part.call().detail()).collect(Collectors.joining(", ")),
                 Objects.requireNonNullElse(remedy.effectTime(), longest),
-                () -> make(parts)));
+                () -> make(parts),
+                parts.stream()
+                        .flatMap(part -> part.call().streamsToSave().stream())
+                        .toList()));
     }
 
     /** The reply is the first failure, if there is one. */

@@ -58,9 +58,16 @@ public record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     }
 
     /** Creates the update that moves a stream with one replica. */
-    Optional<Call> update(SingleReplicaMove move, String description, UnaryOperator<String> change) {
+    Optional<Call> update(SingleReplicaChange move, String description, UnaryOperator<String> change) {
         StreamId stream = move.stream();
         return updateCall(stream, description, config -> move.update(subject("UPDATE", stream), change.apply(config)));
+    }
+
+    /** Creates the update that adds a replica to a stream with one. */
+    Optional<Call> scaleUp(SingleReplicaChange growth, String description, UnaryOperator<String> change) {
+        StreamId stream = growth.stream();
+        return updateCall(
+                stream, description, config -> growth.scaleUp(subject("UPDATE", stream), change.apply(config), config));
     }
 
     /** Creates the call of an edit step. It refuses if a setting has neither the plan's old value nor its new one. */

@@ -20,6 +20,8 @@ import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,9 @@ final class CallTracker {
      * would delete the stream and create it again.
      */
     private static final Duration STREAM_LISTING_DELAY = Duration.ofSeconds(10);
+
+    /** After a safety copy that takes longer, the locks and the preconditions are checked again. */
+    private static final Duration MAX_DECISION_AGE = Duration.ofSeconds(5);
 
     private final ApplySession session;
     private final Step step;
@@ -132,11 +137,23 @@ final class CallTracker {
         session.poller.checkLock();
         long decidedNanos = session.clock().nanos();
         if (lastCall == null || !call.detail().equals(lastCall.detail())) {
-            session.write(callEntry(call.detail()));
+            session.write(callEntry(describeWithSafetyCopies(call)));
         }
         succeeded = false;
         lastCall = call;
-        pendingReply = session.submit(call, decidedNanos);
+        pendingReply = session.submit(
+                call.afterSaving(
+                        session.setup.safetyCopies(),
+                        () -> session.clock().nanos() - decidedNanos > MAX_DECISION_AGE.toNanos()),
+                decidedNanos);
+    }
+
+    private String describeWithSafetyCopies(Call call) {
+        return Stream.concat(
+                        Stream.of(call.detail()),
+                        call.streamsToSave().stream()
+                                .flatMap(stream -> session.setup.safetyCopies().describe(stream).stream()))
+                .collect(Collectors.joining("; "));
     }
 
     /**

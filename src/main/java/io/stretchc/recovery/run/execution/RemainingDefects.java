@@ -7,6 +7,7 @@ import io.stretchc.recovery.repair.Probes.NoAnswerException;
 import io.stretchc.recovery.repair.Symptom;
 import io.stretchc.recovery.repair.defects.LastingSymptoms;
 import io.stretchc.recovery.run.session.ApplySession;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 
 /** Fails the verification for the defects that {@code verify} would report, except in streams that the plan leaves to their owners. */
@@ -19,6 +20,13 @@ final class RemainingDefects {
     }
 
     List<String> findViolations(ClusterSnapshot snapshot) {
+        List<String> emptied = snapshot.streams().stream()
+                .flatMap(stream -> session.setup.safetyCopies().findEmptied(StreamId.of(stream), snapshot).stream())
+                .toList();
+        return emptied.isEmpty() ? findSymptoms(snapshot) : emptied;
+    }
+
+    private List<String> findSymptoms(ClusterSnapshot snapshot) {
         try {
             List<ReplicaGroup> undercounted =
                     session.probes.findUndercountedGroups(ReplicaGroup.findGrown(snapshot), snapshot);

@@ -7,11 +7,14 @@ import io.stretchc.recovery.run.schedule.ChainQueue;
 import io.stretchc.recovery.run.schedule.ParallelGroup;
 import io.stretchc.recovery.run.session.ApplySession;
 import io.stretchc.recovery.run.session.RunningChain;
+import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Executes one chain of a {@link ParallelGroup}: its steps run one after the other. */
@@ -74,6 +77,18 @@ public final class StepChain implements RunningChain {
             current = StepExecution.begin(session, remaining.removeFirst());
             current.advance(snapshot, previous);
         }
+        if (isDone()) {
+            findVerifiedStreams(snapshot)
+                    .forEach(stream -> session.setup.safetyCopies().release(stream, snapshot));
+        }
         return madeProgress;
+    }
+
+    /** The final verification also covers the streams of repairs, and of earlier runs. */
+    private Stream<StreamId> findVerifiedStreams(ClusterSnapshot snapshot) {
+        Action last = chain.steps().get(chain.steps().size() - 1).action();
+        return last.completionEvidence() == Action.CompletionEvidence.INVARIANTS
+                ? snapshot.streams().stream().map(StreamId::of)
+                : Stream.ofNullable(last.stream());
     }
 }

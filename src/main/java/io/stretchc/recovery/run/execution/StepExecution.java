@@ -20,7 +20,7 @@ import io.stretchc.recovery.run.RecreatedStreams;
 import io.stretchc.recovery.run.StalledMirrors;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.run.calls.ActionCalls;
-import io.stretchc.recovery.run.calls.SingleReplicaMove;
+import io.stretchc.recovery.run.calls.SingleReplicaChange;
 import io.stretchc.recovery.run.guard.RestartCheck;
 import io.stretchc.recovery.run.outcome.OutcomeCheck;
 import io.stretchc.recovery.run.outcome.SilentLoadFailures;
@@ -87,7 +87,7 @@ public final class StepExecution {
     private final ElapsedTimer sinceSuccessorSearch;
     private ExecutionState state = ExecutionState.NEW;
     private List<String> violations = List.of();
-    private boolean movesSingleReplica;
+    private boolean changesSingleReplica;
     private int fewestViolations = Integer.MAX_VALUE;
 
     /** Whether this run or an earlier one has begun to send the step's backup. The thread of the call sets it. */
@@ -279,12 +279,12 @@ public final class StepExecution {
                 || mayStillBeRolledBack()
                 || mayShowDeposedLeader()
                 || isStillRestoring()
-                || mayMoveBeCancelled();
+                || mayChangeBeUndone();
     }
 
-    /** Such a move shows before its call has decided whether to cancel it. */
-    private boolean mayMoveBeCancelled() {
-        return movesSingleReplica && calls.isNewerThanSnapshot();
+    /** Such a change shows before its call has decided whether to undo it. */
+    private boolean mayChangeBeUndone() {
+        return changesSingleReplica && calls.isNewerThanSnapshot();
     }
 
     /** A restored stream shows before its transfer has ended, and a later step may delete the backup. */
@@ -394,7 +394,7 @@ public final class StepExecution {
             repairs.restartDelays();
             restartCheck.recordProcesses(snapshot);
             session.formerPeers.record(step.action(), snapshot);
-            movesSingleReplica = SingleReplicaMove.findHolder(
+            changesSingleReplica = SingleReplicaChange.findHolder(
                             step.action(), snapshot, session.plan().version())
                     .isPresent();
             calls.start(call.get(), permission.get());

@@ -10,6 +10,7 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.ConditionTimer;
 import io.stretchc.recovery.run.ElapsedTimer;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.run.watch.ReplicationProgress;
 import io.stretchc.recovery.run.watch.WaitProgress;
@@ -96,7 +97,9 @@ public final class StepWatchdog {
                 snapshot,
                 conditions.findAwaitedStreams(snapshot),
                 session.clock().nanos());
-        if (progress.observe(conditions.awaited(snapshot, calls), snapshot) || isWatchedByDriver(calls)) {
+        if (progress.observe(conditions.awaited(snapshot, calls), snapshot)
+                || isWatchedByDriver(calls)
+                || isSavingStream()) {
             restartTimeout();
         }
         if (hasTimedOut() && !isCopyingStores(calls)) {
@@ -111,6 +114,7 @@ public final class StepWatchdog {
 
     /** Throws if the step waits for something that can no longer happen. Does not check the timeout. */
     public void checkObstacles(ClusterSnapshot snapshot, CallStatus calls) throws ApplyFailure {
+        stopIfEmptied(snapshot);
         checkRemovedServers(snapshot);
         checkDeadEnds(snapshot, calls);
         checkUnreachableServers(snapshot);
@@ -158,6 +162,23 @@ public final class StepWatchdog {
     /** Copying takes as long as the size of the stores requires, so it has no timeout. */
     private boolean isCopyingStores(CallStatus calls) {
         return !step.action().serversToCopy().isEmpty() && calls.isInFlight();
+    }
+
+    /** A failover goes on for the other streams. */
+    private void stopIfEmptied(ClusterSnapshot snapshot) throws ApplyFailure {
+        StreamId stream = step.action().stream();
+        String loss = stream == null
+                ? null
+                : session.setup.safetyCopies().findEmptied(stream, snapshot).orElse(null);
+        if (loss != null && !PlanGoal.of(session.plan()).isFailover()) {
+            throw ApplyFailure.stopped(
+                    Reason.REQUIRED_REPLICA_LOST, "stream `%s` has been emptied\n\n%s", stream, loss);
+        }
+    }
+
+    private boolean isSavingStream() {
+        StreamId stream = step.action().stream();
+        return stream != null && session.setup.safetyCopies().isSaving(stream);
     }
 
     /** Such a driver has its own deadlines, and must get to roll the server back. */

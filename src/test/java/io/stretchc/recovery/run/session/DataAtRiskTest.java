@@ -50,6 +50,7 @@ import io.stretchc.render.Screen;
 import io.stretchc.render.plan.PlanSummary;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -293,7 +294,33 @@ class DataAtRiskTest {
                 LostSite.planned(LostSite.result(withCache(inMemory("us_3")), Topologies.resolve(text), RESTART, null));
 
         assertThat(LostSite.ids(plan)).containsSubsequence("configure-us_3", "scale-APP-cache");
-        assertThat(plan.losses()).extracting(LossEntry::id).containsExactly(CACHE);
+        assertThat(plan.losses()).extracting(LossEntry::id).containsOnly(CACHE);
+        assertThat(plan.losses())
+                .extracting(LossEntry::impact)
+                .containsExactly(LossEntry.Impact.MEMORY_EMPTIED, LossEntry.Impact.SINGLE_UNSAVED);
+    }
+
+    @Test
+    void aMoveOfASingleReplicaInMemoryNeedsItsOwnApproval() {
+        ClusterFixture.Stream cache = inMemory("us_3");
+        Plan unsaved = drainWithSystemAccount(cache);
+        cache.storage = "file";
+        Plan saved = drainWithSystemAccount(cache);
+
+        assertThat(unsaved.findStreamsWithDataAtRisk()).containsExactly(CACHE);
+        assertThat(PlanSummary.dataAtRisk(unsaved, Screen.FILE)).containsPattern("APP/cache .* cannot be saved");
+        assertThat(ApprovalCheck.of(saved, TOPOLOGY).findExcesses(unsaved.losses(), List.of()))
+                .singleElement()
+                .asString()
+                .contains("APP/cache");
+        assertThat(saved.needsApprovalById()).isFalse();
+        assertThat(LostSite.ids(saved)).containsSubsequence("copy-stores", "shift-APP-cache");
+    }
+
+    private static Plan drainWithSystemAccount(ClusterFixture.Stream cache) {
+        PlanInput input = input(withCache(cache)).withoutCredentialsFor(new TreeSet<>(List.of("APP")));
+        var drain = new Scenario.Evacuate(List.of(new ServerName("us_3")));
+        return LostSite.planned(new PlanVerifier().verify(input, Planner.plan(input, drain)));
     }
 
     @Test

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The holder is {@code emea_1}, which has the tag {@code ha:1}. It never responds to the request for the move. */
-final class SingleReplicaMoveTest {
+final class SingleReplicaChangeTest {
     private static final String CANCELLED = "{}";
     private static final String NOT_MOVING = "{\"error\":{\"code\":400,\"err_code\":10129}}";
 
@@ -69,7 +69,7 @@ final class SingleReplicaMoveTest {
     @Test
     void noMoveBeginsIfOnlyTheHolderCanBeReached() throws QueryFault {
         var servers = new StalledHolder(CANCELLED);
-        SingleReplicaMove move = moveOn(servers, "ha:1");
+        SingleReplicaChange move = moveOn(servers, "ha:1");
         servers.connectedId = move.holder().live().id();
 
         assertThat(List.of(move.update("update", "{}"), move.moveReplica("move", "{}", Response::toReply)))
@@ -78,6 +78,31 @@ final class SingleReplicaMoveTest {
                     assertThat(reply.text()).contains("`emea_1`", "`--server`");
                 });
         assertThat(servers.requests).isEmpty();
+    }
+
+    @Test
+    void aScaleUpIsUndoneEvenThroughTheHolder() throws QueryFault {
+        var servers = new StalledHolder(CANCELLED);
+        SingleReplicaChange growth = moveOn(servers, "ha:1");
+        servers.connectedId = growth.holder().live().id();
+
+        Call.Reply reply = growth.scaleUp("update", "two", "one");
+
+        assertThat(servers.requests).startsWith("update two", "update one", "update one");
+        assertThat(reply.mayHaveSucceeded()).isFalse();
+        assertThat(reply.isRetryable()).isTrue();
+    }
+
+    /** A scale-down would keep the empty peer. */
+    @Test
+    void aScaleUpIsNotUndoneAfterTheHolderHasShutDown() throws QueryFault {
+        var servers = new StalledHolder(CANCELLED);
+        servers.monitoringReply = new ClusterQuery.Reply.NobodyThere();
+
+        Call.Reply reply = moveOn(servers, "ha:1").scaleUp("update", "two", "one");
+
+        assertThat(servers.requests).containsExactly("update two");
+        assertThat(reply.mayHaveSucceeded()).isFalse();
     }
 
     @Test
@@ -98,7 +123,7 @@ final class SingleReplicaMoveTest {
 
         assertThat(preflight.findRefusal(plan, beforeMove, null)).isEmpty();
 
-        servers.connectedId = SingleReplicaMove.findHolder(move.action(), snapshot, plan.version())
+        servers.connectedId = SingleReplicaChange.findHolder(move.action(), snapshot, plan.version())
                 .orElseThrow()
                 .live()
                 .id();
@@ -107,17 +132,19 @@ final class SingleReplicaMoveTest {
         assertThat(preflight.findRefusal(plan, new Progress(), null)).isEmpty();
     }
 
-    private static SingleReplicaMove moveOn(StalledHolder servers, String placementTag) {
-        return new SingleReplicaMove(
+    private static SingleReplicaChange moveOn(StalledHolder servers, String placementTag) {
+        return new SingleReplicaChange(
                 new JetStreamApi(servers),
                 new StreamId("APP", "S"),
                 servers.look().server(new ServerName("emea_1")).orElseThrow(),
-                List.of(placementTag));
+                List.of(placementTag),
+                "group");
     }
 
     private static final class StalledHolder implements Cluster, ClusterQuery {
         final List<String> requests = new ArrayList<>();
         String connectedId = "other";
+        Reply monitoringReply = new Reply.TimedOut();
         private final String cancellationReply;
 
         StalledHolder(String cancellationReply) {
@@ -130,9 +157,10 @@ final class SingleReplicaMoveTest {
                 requests.add("cancel");
                 return new Reply.Answer(cancellationReply);
             }
-            if (!subject.endsWith(".JSZ")) {
-                requests.add(subject + " " + payload);
+            if (subject.startsWith("$SYS.")) {
+                return monitoringReply;
             }
+            requests.add(subject + " " + payload);
             return new Reply.TimedOut();
         }
 
