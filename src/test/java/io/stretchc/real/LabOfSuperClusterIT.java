@@ -132,6 +132,44 @@ final class LabOfSuperClusterIT {
         assertStreamSurvivesCrashOfWest();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.14.11"})
+    @Tag("long")
+    void aNewPlanAwaitsThePersistenceOfAnInterruptedMove(String version) throws Exception {
+        interruptAfterMove(version);
+        assertMoveIsUnconfirmed();
+
+        change(Files.readString(Path.of(topology)));
+
+        assertStreamSurvivesCrashOfWest();
+        await().pollInSameThread().untilAsserted(() -> run("verify", topology));
+        Reports.assertNothingPlanned(run("plan", topology));
+    }
+
+    @Test
+    @Tag("slow")
+    void anInterruptedMoveIsNotTakenForSafe() throws Exception {
+        interruptAfterMove("2.12.15");
+
+        assertMoveIsUnconfirmed();
+    }
+
+    private void assertMoveIsUnconfirmed() throws IOException {
+        assertThat(replicasOf("ORDERS")).containsExactly("west_1");
+        run("plan", topology, "-o", home.resolve("next.yaml").toString());
+        assertThat(home.resolve("next.yaml")).content().contains("await-meta-snapshot");
+        CommandRun verified = stretchc("verify", topology);
+        assertThat(verified.code()).isNotZero();
+        assertThat(verified.out()).contains("IV207", "persisted");
+    }
+
+    private void interruptAfterMove(String version) throws Exception {
+        Files.writeString(Path.of(topology), startWithStreamToMove(version));
+        Path plan = home.resolve("plan.yaml");
+        run("plan", topology, "-o", plan.toString());
+        stretchc("apply", plan.toString(), "--approve", PlanFiles.readId(plan), "--pause-after", "await-APP-ORDERS");
+    }
+
     /** Starts one server in each cluster, and returns the topology that moves their stream to the west. */
     private String startWithStreamToMove(String version) throws Exception {
         String small = example.replace("2.12.15", version)

@@ -60,6 +60,8 @@ public enum ProblemKind {
     ON_TEMPORARY_TAGS(Scope.STREAM, Severity.ERROR, "on temporary tags"),
     @JsonProperty("config_differs")
     CONFIG_DIFFERS(Scope.STREAM, Severity.ERROR, "differs from the topology"),
+    @JsonProperty("move_unpersisted")
+    MOVE_UNPERSISTED(Scope.STREAM, Severity.ERROR, "move may not be persisted"),
     @JsonProperty("origin_silent")
     ORIGIN_UNREACHABLE(Scope.STREAM, Severity.ERROR, "origin unreachable"),
     @JsonProperty("copying_stalled")

@@ -77,7 +77,7 @@ public final class OriginalPlacement {
     public static Map<String, String> metadataAfterChange(String config, List<String> tags, int replicas) {
         ObjectNode current = StreamRequest.parse(config);
         Map<String, String> metadata = readMetadata(current);
-        metadata.keySet().removeIf(OriginalPlacement::isReservedKey);
+        metadata.keySet().removeIf(key -> isReservedKey(key) && !key.equals(MoveMarker.KEY));
         List<String> originalTags = originalTags(config).orElse(tags(current));
         if (!Tag.areEquivalent(originalTags, tags)) {
             metadata.put(ORIGINAL_PREFIX + "tags", String.join(",", originalTags));
@@ -94,7 +94,10 @@ public final class OriginalPlacement {
 
     /** Returns whether a metadata key is written by nats-server or by a plan, and not by the owner of the stream. */
     public static boolean isReservedKey(String key) {
-        return key.startsWith(ORIGINAL_PREFIX) || key.startsWith(ASSIGNED_PREFIX) || key.startsWith(SERVER_PREFIX);
+        return key.startsWith(ORIGINAL_PREFIX)
+                || key.startsWith(ASSIGNED_PREFIX)
+                || key.startsWith(SERVER_PREFIX)
+                || key.equals(MoveMarker.KEY);
     }
 
     private static Map<String, String> readMetadata(JsonNode config) {

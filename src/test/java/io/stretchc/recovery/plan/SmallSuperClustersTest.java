@@ -8,7 +8,13 @@ import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.ProblemKind;
+import io.stretchc.cluster.status.checks.CheckContext;
+import io.stretchc.cluster.status.checks.ConfigComparison;
+import io.stretchc.cluster.status.checks.HealthChecks;
+import io.stretchc.compiler.compile.MoveMarker;
 import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -219,6 +225,67 @@ final class SmallSuperClustersTest {
         assertThat(actionsOf(plan)).anyMatch(action -> action.is(Trait.AWAITS_PERSISTENCE));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "2.9.25, census, await-meta-snapshot verify",
+        "2.14.11, mark-APP-three-a, await-meta-snapshot unmark-APP-three-a verify"
+    })
+    void aMarkerIsSetBeforeAMoveAndRemovedAfterTheWait(String version, String stepBeforeMove, String lastSteps) {
+        SmallSuperCluster shape = SmallSuperCluster.of(version, 3, 3, 3);
+        var three = new Placed("three-a", "A", shape.clusterServers("a"));
+
+        Plan plan = LostSite.planned(SmallSuperCluster.plan(
+                shape.topology(shape.sites(), List.of(three.declaration("C"))), shape.observe(List.of()), CHANGE));
+
+        assertThat(String.join(" ", LostSite.ids(plan))).endsWith(lastSteps);
+        assertThat(LostSite.ids(plan).get(LostSite.ids(plan).indexOf("move-APP-three-a") - 1))
+                .isEqualTo(stepBeforeMove);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.10.27, census await-meta-snapshot unmark-APP-three-a verify",
+        "2.15.4, census unmark-APP-three-a verify"
+    })
+    void aFinishedMoveWithItsMarkerNeedsAPlanAndFailsTheHealthChecks(String version, String steps) {
+        SmallSuperCluster shape = SmallSuperCluster.of(version, 3, 3, 3);
+        ClusterSnapshot unmarked = shape.observe(List.of());
+        ClusterSnapshot marked = unmarked.with(
+                unmarked.servers(),
+                unmarked.meta(),
+                unmarked.streams().stream()
+                        .map(stream -> stream.name().equals("three-a") ? withMarker(stream) : stream)
+                        .toList());
+
+        Plan plan = LostSite.planned(SmallSuperCluster.plan(shape.topology(), marked, CHANGE));
+
+        assertThat(String.join(" ", LostSite.ids(plan))).isEqualTo(steps);
+        assertThat(HealthChecks.findProblems(
+                        new CheckContext(shape.topology(), marked, marked, null, ConfigComparison.UNKNOWN)))
+                .anyMatch(problem -> problem.kind() == ProblemKind.MOVE_UNPERSISTED);
+        assertThat(SmallSuperCluster.plan(shape.topology(), unmarked, CHANGE))
+                .isInstanceOf(PlanResult.NothingToDo.class);
+    }
+
+    /** A later scaling, which records the original values, must keep the marker. */
+    private static StreamState withMarker(StreamState stream) {
+        StreamConfig old = stream.config();
+        String json = StreamRequest.withReplicas(
+                StreamEdit.apply(old.json(), List.of(MoveMarker.addition())),
+                old.replicas(),
+                /* recordOriginal= */ true);
+        var config = new StreamConfig(
+                old.replicas(),
+                old.placementCluster(),
+                old.placementTags(),
+                old.subjects(),
+                old.storage(),
+                old.retention(),
+                json);
+        return new StreamState(
+                stream.account(), stream.name(), config, stream.members(), stream.consumers(), stream.live());
+    }
+
     /** The stream has moved, but one of its former peers has not left yet. */
     private static StreamState withPeerIn(
             String site, StreamState stream, SmallSuperCluster shape, ClusterSnapshot snapshot) {
@@ -234,7 +301,7 @@ final class SmallSuperClustersTest {
         var three = new Placed("three-a", "A", shape.clusterServers("a"));
         ResolvedTopology moved = shape.topology(shape.sites(), List.of(three.declaration("C")));
         Plan plan = LostSite.planned(SmallSuperCluster.plan(moved, shape.observe(List.of()), CHANGE));
-        Step wait = plan.steps().get(plan.steps().size() - 2);
+        Step wait = plan.steps().get(plan.steps().size() - 3);
         Progress progress = Progress.of(plan.steps().subList(0, plan.steps().indexOf(wait)).stream()
                 .<Entry>map(step -> new Entry.Done(Instant.EPOCH, step.id(), 1, Entry.How.SEEN))
                 .toList());

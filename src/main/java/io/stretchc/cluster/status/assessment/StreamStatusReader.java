@@ -87,7 +87,8 @@ record StreamStatusReader(CheckContext context) {
             case NO_LEADER -> hasQuorum ? Condition.NO_LEADER : Condition.NO_QUORUM;
             case REPLICA_UNREACHABLE, REPLICA_STOPPED -> hasQuorum ? Condition.DEGRADED : Condition.NO_QUORUM;
             case STREAM_MISSING -> Condition.MISSING;
-            case WRONG_PLACEMENT, TAG_SHARED, ON_FALLBACK, ON_TEMPORARY_TAGS, CONFIG_DIFFERS -> Condition.DRIFTED;
+            case WRONG_PLACEMENT, TAG_SHARED, ON_FALLBACK, ON_TEMPORARY_TAGS, CONFIG_DIFFERS, MOVE_UNPERSISTED ->
+                Condition.DRIFTED;
             case CATCHING_UP -> Condition.CATCHING_UP;
             case PARTIALLY_OBSERVED -> Condition.UNKNOWN;
             case ONE_SITE -> Condition.ONE_SITE;

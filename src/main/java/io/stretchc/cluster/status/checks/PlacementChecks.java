@@ -7,6 +7,7 @@ import static io.stretchc.cluster.status.Invariant.IV208;
 import static io.stretchc.cluster.status.Invariant.IV213;
 import static io.stretchc.cluster.status.ProblemKind.CONFIG_DIFFERS;
 import static io.stretchc.cluster.status.ProblemKind.LEADER_MISPLACED;
+import static io.stretchc.cluster.status.ProblemKind.MOVE_UNPERSISTED;
 import static io.stretchc.cluster.status.ProblemKind.ONE_SITE;
 import static io.stretchc.cluster.status.ProblemKind.ON_FALLBACK;
 import static io.stretchc.cluster.status.ProblemKind.ON_TEMPORARY_TAGS;
@@ -22,6 +23,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.placement.DeclaredStreamIndex;
 import io.stretchc.cluster.status.placement.SiteConfinement;
 import io.stretchc.cluster.status.placement.SpreadUrgency;
+import io.stretchc.compiler.compile.MoveMarker;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
@@ -45,6 +47,11 @@ public final class PlacementChecks {
     static void checkConfiguration(CheckContext context, StreamState stream, FindingCollector findings) {
         StreamSpec spec = context.declaredStreams().find(stream).orElse(null);
         StreamConfig actual = stream.config();
+        if (MoveMarker.isIn(actual.json())) {
+            findings.addStreamProblem(IV207, MOVE_UNPERSISTED, stream, List.of(), """
+                    The stream may lose all messages if its servers crash: no `apply` has confirmed that they have persisted
+                    its move from another cluster. If none is running, plan and apply, with the credentials of its account.""");
+        }
         if (spec == null) {
             int originalReplicas =
                     OriginalPlacement.originalReplicas(actual.json()).orElse(0);

@@ -1,12 +1,15 @@
 package io.stretchc.recovery.plan.builder;
 
+import static io.stretchc.recovery.steps.Trait.AWAITS_PERSISTENCE;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
+import static io.stretchc.recovery.steps.Trait.DELETES_STREAM;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.status.checks.LoadFailures;
 import io.stretchc.cluster.status.placement.SpreadUrgency;
+import io.stretchc.compiler.compile.MoveMarker;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -457,19 +460,39 @@ public abstract class AbstractScenarioPlanner {
 
     /**
      * A move to another cluster replaces all replicas of a stream, with servers that are likely to fail together. The plan
-     * may replace an interrupted one, and no snapshot shows which streams that has moved, so it waits for every host.
+     * may replace an interrupted one, whose moves show by their {@link MoveMarker} or by a former peer.
      */
     private void awaitPersistenceOfClusterChanges() {
-        boolean hasMoves = context.streams().stream()
-                .anyMatch(stream -> steps.projected().hasChangedCluster(stream) || isBetweenClusters(stream));
-        if (!hasMoves || ServerFact.REPLAY_KEEPS_NEW_REPLICAS.isTrueFor(context.version())) {
-            return;
+        List<StreamAssessment> marked =
+                context.streams(this::endsWithMoveMarker).toList();
+        boolean hasMoves = !marked.isEmpty()
+                || context.streams().stream()
+                        .anyMatch(stream -> steps.projected().hasChangedCluster(stream) || isBetweenClusters(stream));
+        if (hasMoves && !ServerFact.REPLAY_KEEPS_NEW_REPLICAS.isTrueFor(context.version())) {
+            steps.cluster()
+                    .awaitMetaSnapshot(finalHosts().stream().sorted().toList())
+                    .addWithReason(
+                            "Until its next Raft snapshot of the meta group, a server that crashes deletes the replicas"
+                                    + " that it has just received, also in an interrupted plan.");
         }
-        steps.cluster()
-                .awaitMetaSnapshot(finalHosts().stream().sorted().toList())
-                .addWithReason(
-                        "Until its next Raft snapshot of the meta group, a server that crashes deletes the replicas"
-                                + " that it has just received, also in an interrupted plan.");
+        marked.stream()
+                .map(StreamAssessment::id)
+                .filter(context::hasCredentialsFor)
+                .forEach(steps.streams()::addMarkerRemoval);
+    }
+
+    /** A stream that the plan deletes, or leaves without a leader, cannot be updated. */
+    private boolean endsWithMoveMarker(StreamAssessment stream) {
+        if (steps.projected().hasChangedCluster(stream) && MoveMarker.isUsedOn(context.version())) {
+            return true;
+        }
+        return MoveMarker.isIn(stream.state().config().json())
+                && !stream.hasNoSurvivor()
+                && (stream.leader() != null || steps.projected().isInvolved(stream))
+                && steps.sequence().steps().stream()
+                        .map(Step::action)
+                        .noneMatch(action ->
+                                action.is(DELETES_STREAM) && stream.id().equals(action.stream()));
     }
 
     private boolean isBetweenClusters(StreamAssessment stream) {
@@ -530,7 +553,8 @@ public abstract class AbstractScenarioPlanner {
     /** Only waits, checks, starts and leader moves can be redundant. Any other step changes something. */
     private boolean isAlreadySatisfied(Step step) {
         Action action = step.action();
-        boolean mayBeRedundant = action.is(WAITS)
+        // A server that does not report its meta log seems to have persisted it, until the wait begins.
+        boolean mayBeRedundant = (action.is(WAITS) && !action.is(AWAITS_PERSISTENCE))
                 || action.is(MOVES_LEADER)
                 || action.is(CHECKS_REACHABILITY)
                 || action.startedServer() != null

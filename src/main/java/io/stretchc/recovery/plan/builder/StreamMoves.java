@@ -123,6 +123,7 @@ public final class StreamMoves {
                         "placement.cluster", String.valueOf(stream.cluster()), String.valueOf(stream.targetCluster()))
                 : steps.describeChange(
                         "placement.tags", String.join(", ", projected.configuredTags(stream)), String.join(", ", tags));
+        steps.addMarkerIfNeeded(stream);
         steps.move(stream, tags).addWithReason(reason + change);
         steps.awaitReplication(stream, placements.forStream(stream).peersOutside(possiblePeers, tags))
                 .addWithReason(AWAIT_REASON);

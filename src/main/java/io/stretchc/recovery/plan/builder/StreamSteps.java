@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.builder;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.compiler.compile.MoveMarker;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
@@ -480,6 +481,31 @@ public final class StreamSteps {
                 .toList();
         return step.manually(
                 "the command lists these changes and no others", commands.forStream(stream.id(), "edit -f", options));
+    }
+
+    /** Adds the update that sets the {@link MoveMarker}, if the next move of the stream needs one. */
+    void addMarkerIfNeeded(StreamAssessment stream) {
+        if (projected.isYetToChangeCluster(stream)
+                && MoveMarker.isUsedOn(context.version())
+                && !MoveMarker.isIn(stream.state().config().json())) {
+            editMarker("mark", stream.id(), MoveMarker.addition(), ".metadata[\"" + MoveMarker.KEY + "\"] = \"true\"")
+                    .safe("remove this metadata")
+                    .addWithReason("If this plan is interrupted, the metadata makes the next one wait until the servers"
+                            + " have persisted the move.");
+        }
+    }
+
+    void addMarkerRemoval(StreamId stream) {
+        editMarker("unmark", stream, MoveMarker.removal(), "del(.metadata[\"" + MoveMarker.KEY + "\"])")
+                .safe("nothing to undo")
+                .addWithReason("A crash can no longer undo the move of the stream to its cluster.");
+    }
+
+    private StepDraft editMarker(String verb, StreamId stream, StreamSettingChange change, String jqFilter) {
+        return draft(verb, EditStream.of(stream, List.of(change)))
+                .requires(new MetaLeaderElected())
+                .ensures(new StreamCurrent(stream, 1, 0))
+                .manually("run `" + commands.updateStream(stream, ".config | " + jqFilter) + "`");
     }
 
     // Mirrors and sourcing streams

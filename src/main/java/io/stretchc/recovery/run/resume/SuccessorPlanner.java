@@ -342,16 +342,15 @@ public final class SuccessorPlanner {
         return List.copyOf(steps);
     }
 
-    /** No snapshot shows that a stream has just moved, so the wait for the persistence of all moves stays, and comes last. */
+    /** A stream that has just moved can lack its marker, so the wait for the persistence of all moves stays. */
     private static List<Step> withPendingPersistence(List<Step> planned, List<Step> pending) {
         List<Step> waits = pending.stream()
                 .filter(step -> step.action().is(Trait.AWAITS_PERSISTENCE))
                 .toList();
-        if (waits.isEmpty()) {
+        if (waits.isEmpty() || planned.stream().anyMatch(step -> step.action().is(Trait.AWAITS_PERSISTENCE))) {
             return planned;
         }
         var steps = new ArrayList<>(planned);
-        steps.removeIf(step -> step.action().is(Trait.AWAITS_PERSISTENCE));
         steps.addAll(
                 (int) steps.stream().takeWhile(step -> !isVerification(step)).count(), waits);
         return List.copyOf(steps);
