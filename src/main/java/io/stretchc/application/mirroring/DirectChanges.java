@@ -30,12 +30,12 @@ final class DirectChanges {
         this.clock = clock;
     }
 
-    /** Must precede each change. A refusal holds until it has {@linkplain #stopIfRefused stopped} the stage. */
+    /** Must precede each change. A refusal holds until {@link #stopIfRefused}, because a check can take seconds. */
     synchronized void permit(SiteName site) throws QueryFault {
         try {
             permitOrStop(site);
         } catch (ApplyFailure e) {
-            refusal = e.hasReason(ApplyFailure.Reason.LOCK_HELD) ? e : null;
+            refusal = e;
             throw QueryFault.lost(e.summary());
         }
     }
@@ -52,11 +52,14 @@ final class DirectChanges {
         }
     }
 
-    /** Ends a stage after a refusal, which it would otherwise take for a failed request, and repeat. An undo may follow. */
+    /**
+     * Ends a stage that has met another run, which it would otherwise take for a failed request, and repeat. After any other
+     * refusal, and for an undo, the lock is checked again.
+     */
     synchronized void stopIfRefused() throws ApplyFailure {
         ApplyFailure failure = refusal;
         refusal = null;
-        if (failure != null) {
+        if (failure != null && failure.hasReason(ApplyFailure.Reason.LOCK_HELD)) {
             throw failure;
         }
     }

@@ -33,7 +33,7 @@ record MessageFiles(Map<String, String> environment, String cluster) {
     private static final int HASH_LENGTH = 16;
 
     /**
-     * Returns the file when it is on disk. Its name depends on its content, so it replaces only a file with the same messages.
+     * Returns the file when it is on disk. Its name depends on its content, so a repeated call needs no further room.
      *
      * @param messages at least one, in the order of their sequences
      */
@@ -52,8 +52,11 @@ record MessageFiles(Map<String, String> environment, String cluster) {
                 + Sha256.hex(text).substring(0, HASH_LENGTH) + ".jsonl");
         try {
             createDurably(directory);
-            requireRoom(directory, text.length());
-            writeDurably(directory, file, text);
+            if (!Files.exists(file)) {
+                requireRoom(directory, text.length());
+                writeDurably(directory, file, text);
+            }
+            AtomicFile.syncDirectory(directory);
             return file;
         } catch (IOException e) {
             throw new MessageArchive.Unwritable(
@@ -85,7 +88,6 @@ record MessageFiles(Map<String, String> environment, String cluster) {
                 written.force(true);
             }
             AtomicFile.replace(temporary, file);
-            AtomicFile.syncDirectory(directory);
         } finally {
             Files.deleteIfExists(temporary);
         }

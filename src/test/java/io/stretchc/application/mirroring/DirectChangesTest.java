@@ -32,7 +32,8 @@ class DirectChangesTest {
             "checkStopped",
             "countIfSaved",
             "backUp",
-            "keptBackups");
+            "keptBackups",
+            "archive");
 
     @Test
     void anApplyThatBeginsMeanwhileEndsTheStageEvenIfItHasFinishedSince() throws Exception {

@@ -74,9 +74,7 @@ record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitcho
         }
         obstacles.stream()
                 .filter(obstacle -> obstacle.kind() != MirrorObstacle.Kind.NO_LEADER)
-                .forEach(obstacle -> warnings.accept(Messages.format(
-                        "%s: %s. %s",
-                        obstacle.describeImpact(), obstacle.describe(), obstacle.describeRemedy(context))));
+                .forEach(obstacle -> warnings.accept(obstacle.toWarning(context)));
         return obstacles.stream().map(MirrorObstacle::stream).toList();
     }
 

@@ -357,7 +357,8 @@ final class Demotion {
                 throw lastCopy(
                         id,
                         unsaved.get().messages(),
-                        "they could not be saved: " + unsaved.get().cause());
+                        "they could not be saved: " + unsaved.get().cause()
+                                + ". STRETCHC_STATE selects another directory");
             }
         }
 

@@ -13,6 +13,7 @@ import io.stretchc.recovery.mirroring.state.ReplicaProcesses;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.mirroring.sync.Deletions;
 import io.stretchc.recovery.mirroring.sync.LossRecord;
+import io.stretchc.recovery.mirroring.sync.MirrorObstacle;
 import io.stretchc.recovery.mirroring.sync.PossibleLosses;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -21,12 +22,13 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Applies the plan of a site so that its restarts and moves turn few deletions into {@link PossibleLosses}. No checkpoint runs
  * meanwhile. But the plan compares each restarted or new replica with the others, so those that end complete have lost nothing.
  */
-record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage stage) {
+record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage stage, Consumer<String> warnings) {
     void apply(StageRun run) throws ApplyFailure, QueryFault, RecorderFault {
         if (!replacesProcesses()) {
             applyPlan();
@@ -59,12 +61,19 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
                                 || step.action().is(Trait.CHANGES_REPLICAS));
     }
 
-    /** This is the work of the checkpoints that give way to the run. The next one reports any obstacle that is left. */
+    /**
+     * This is the work of the checkpoints that give way to the run. The next one reports any obstacle that is left, but
+     * may run on a machine that can save messages.
+     */
     private void copyDeletions(MirroredState state) throws ApplyFailure, QueryFault {
         Optional<SiteRoles> roles = state.roles();
         if (roles.isPresent()) {
             var standby = SiteView.of(setup.topology().otherSite(roles.get().primary()), roles.get());
-            new Deletions(setup.sites(), new StageContext(setup.topology(), standby, state)).copy();
+            var mirrors = new StageContext(setup.topology(), standby, state);
+            new Deletions(setup.sites(), mirrors)
+                    .copy().stream()
+                            .filter(obstacle -> obstacle.kind() == MirrorObstacle.Kind.NOT_SAVED)
+                            .forEach(obstacle -> warnings.accept(obstacle.toWarning(mirrors)));
         }
     }
 

@@ -56,7 +56,7 @@ final class StageWork {
     void run(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
         var run = new StageRun(setup, stage, observations, postponed);
         switch (stage.kind()) {
-            case CHANGE_SITE -> new SitePlanRun(setup, observations, stage).apply(run);
+            case CHANGE_SITE -> new SitePlanRun(setup, observations, stage, warnings).apply(run);
             case FENCE -> {
                 observations.discard();
                 sites.applySitePlan(stage);

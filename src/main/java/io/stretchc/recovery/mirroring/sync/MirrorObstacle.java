@@ -87,6 +87,11 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         };
     }
 
+    /** Returns the impact, the cause and the remedy, as sentences. */
+    public String toWarning(StageContext context) {
+        return Messages.format("%s: %s. %s", describeImpact(), describe(), describeRemedy(context));
+    }
+
     /** Returns what it means for a failover, as a clause. */
     public String describeImpact() {
         return switch (kind) {
