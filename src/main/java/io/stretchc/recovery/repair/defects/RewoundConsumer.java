@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A repair has left a consumer with a stale or empty replica, so that its ack floor went back. Where the server can reset
+ * A repair or a step has left a consumer with a stale or empty replica, so that its ack floor went back. Where the server can reset
  * the consumer, the repair ends with that. The verification reports every other lost position.
  */
 final class RewoundConsumer extends Defect {
@@ -35,7 +35,7 @@ final class RewoundConsumer extends Defect {
             @Override
             public List<Repair> detect(ClusterSnapshot snapshot) {
                 return Repair.ofAny(
-                                "a repair has set the ack floor of a consumer back",
+                                "the ack floor of a consumer went back when its replicas changed",
                                 site.probes().findConsumerResets(site.step(), snapshot))
                         .stream()
                         .toList();

@@ -394,6 +394,7 @@ public final class StepExecution {
             repairs.restartDelays();
             restartCheck.recordProcesses(snapshot);
             session.formerPeers.record(step.action(), snapshot);
+            session.positionCheck.recordBeforeStep(step.action(), snapshot);
             changesSingleReplica = SingleReplicaChange.findHolder(
                             step.action(), snapshot, session.plan().version())
                     .isPresent();

@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Checks the outcome of the repairs that change the replicas of consumers. nats-server can keep a stale or empty replica,
+ * Checks the outcome of the repairs that change the replicas of consumers, and of the steps that give a stream with one replica
+ * other peers. nats-server can keep a stale or empty replica,
  * for example if a leader fails just before the call, and no snapshot foretells that.
  *
  * <p>The positions are in the journal from before the call until a step of their stream ends with all of them kept. One that
@@ -43,6 +44,21 @@ public final class PositionCheck {
         this.sinceLost = new ConditionTimer(session.clock());
     }
 
+    /** Records the positions that a planned step puts at risk: the empty replica of a consumer can be elected. */
+    public void recordBeforeStep(Action action, ClusterSnapshot snapshot) throws RecorderFault {
+        StreamId id = action.stream();
+        if (id != null
+                && id.in(snapshot)
+                        .filter(stream -> addsPeerToSingleReplica(action, stream))
+                        .isPresent()) {
+            record(action, snapshot);
+        }
+    }
+
+    private static boolean addsPeerToSingleReplica(Action action, StreamState stream) {
+        return action.is(Trait.CHANGES_REPLICAS) && stream.members().size() == 1;
+    }
+
     /** Records the positions that an action of a repair puts at risk. An earlier one that is not known to be kept stays. */
     public void record(Action action, ClusterSnapshot snapshot) throws RecorderFault {
         StreamId id = action.stream();
@@ -58,7 +74,9 @@ public final class PositionCheck {
         write(
                 StreamId.of(stream),
                 stream.consumers().stream()
-                        .filter(consumer -> consumer.durable() && changesReplicas(action, consumer))
+                        .filter(consumer -> consumer.durable())
+                        .filter(consumer ->
+                                addsPeerToSingleReplica(action, stream) || changesReplicas(action, consumer))
                         .filter(consumer -> !inDoubt.contains(consumer.name()) && !isLossApproved(stream, consumer))
                         .flatMap(consumer -> PositionComparison.readPosition(consumer, snapshot).stream())
                         .toList());
@@ -85,7 +103,7 @@ public final class PositionCheck {
                 session.note(
                         step,
                         Messages.format(
-                                "Warning: consumer `%s` of stream `%s` has lost its position in a repair. The verification will fail.",
+                                "Warning: consumer `%s` of stream `%s` has lost its position. The verification will fail.",
                                 comparison.consumer().name(),
                                 comparison.streamId().path()));
             }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Compares a consumer with the position that it had before a repair. */
+/** Compares a consumer with the position that it had before its replicas changed. */
 record PositionComparison(ConsumerPosition before, StreamState stream, ConsumerState consumer) {
     /** The deliver policies with a fixed start. A server resets only consumers that have one of them. */
     private static final Set<String> FIXED_STARTS = Set.of("", "all", "by_start_sequence", "by_start_time");
@@ -110,11 +110,11 @@ record PositionComparison(ConsumerPosition before, StreamState stream, ConsumerS
         String floor = String.valueOf(before.ackFloor());
         if (isUnknown()) {
             return Messages.format("""
-                    Consumer `%s` has no leader, so it is unknown whether a repair has kept its ack floor of %s.""", consumer.name(), floor);
+                    Consumer `%s` has no leader, so it is unknown whether it has kept its ack floor of %s.""", consumer.name(), floor);
         }
         String loss = Messages.format(
                 """
-                Consumer `%s` has lost its position in a repair, and repeats or skips messages: its ack floor went from %s
+                Consumer `%s` has lost its position with its former replicas, and repeats or skips messages: its ack floor went from %s
                 to %s.""", consumer.name(), floor, String.valueOf(Objects.requireNonNullElse(before.fellTo(), ackFloor())));
         return isLost()
                 ? loss

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
@@ -22,7 +24,9 @@ import io.stretchc.recovery.run.StuckClusters;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -89,6 +93,38 @@ class LateRisksTest {
                     foo.consumerLed = false;
                 }),
                 "`dur` deletes up to 5 messages");
+    }
+
+    @Test
+    void aConsumerThatIsResetByTheScaleUpOfItsStreamFailsTheVerification() throws Exception {
+        Consumer<ClusterFixture.Stream> single = foo -> {
+            foo.members = new ArrayList<>(List.of("emea_1"));
+            foo.leader = "emea_1";
+            foo.replicas = 1;
+        };
+        var run = new SimulatedRun(plan("2.12.15", "replicas: 3", single));
+        run.reportedViolations = List.of();
+        run.cluster().snapshotFilter =
+                seen -> StuckClusters.withFoo(seen, stream -> withConsumerAt(hasChangedFoo(run) ? 0 : 4, stream));
+
+        run.runToEnd();
+
+        assertThat(Progress.of(run.cluster().journal).finished().orElseThrow().broken())
+                .singleElement()
+                .asString()
+                .contains("`billing`", "from 4 to 0");
+    }
+
+    private static StreamState withConsumerAt(long floor, StreamState stream) {
+        var consumer = new ConsumerState(
+                "billing",
+                /* durable= */ true,
+                0,
+                "{\"durable_name\":\"billing\"}",
+                stream.members(),
+                new ConsumerState.Live(
+                        Objects.requireNonNull(stream.live().leader()), floor, floor, floor, floor, 0, 0));
+        return stream.with(stream.members(), List.of(consumer), stream.live());
     }
 
     @Test
