@@ -35,12 +35,13 @@ public record ReplicaListing(JetStreamClient account, MessageReader leader, Stre
     /**
      * Lists the messages up to a sequence on each of these servers, and waits for one that has yet to store it.
      *
-     * @return empty if the server rejects that, for lack of a permission or because of a limit
+     * @return empty if the server rejects that, for lack of a permission or because of a limit, or places no
+     *     consumer on one of them. It prefers peers that are current in the meta group (2.14.11, 2.15.4)
      */
     public Optional<Map<ServerName, SequenceSet>> read(List<ServerName> servers, long lastSequence) throws QueryFault {
         long start = System.nanoTime();
         try {
-            return Optional.of(readEach(servers, lastSequence));
+            return Optional.of(readEach(servers, lastSequence)).filter(listed -> listed.size() == servers.size());
         } catch (IOException | JetStreamApiException | IllegalStateException | IllegalArgumentException e) {
             boolean isRejected =
                     e instanceof JetStreamApiException error && !TRANSIENT_STATUSES.contains(error.getErrorCode());
@@ -73,9 +74,6 @@ public record ReplicaListing(JetStreamClient account, MessageReader leader, Stre
             } finally {
                 scan.closeAndAwaitDeletion();
             }
-        }
-        if (listed.size() < servers.size()) {
-            throw new IOException("no consumer was placed on it");
         }
         return listed;
     }

@@ -40,7 +40,7 @@ final class DifferentGapsIT {
 
     private static final List<Damage> REPAIRED = List.of(
             new Damage("LEADER", "num_replicas: 3", List.of(2, 4, 0), List.of()),
-            new Damage("APPEND", "num_replicas: 3, deny_delete: true, deny_purge: true", List.of(3, 3, 0), List.of()),
+            new Damage("APPEND", "num_replicas: 2, deny_delete: true, deny_purge: true", List.of(3, 0), List.of()),
             new Damage("ALL", "num_replicas: 3", List.of(2, 3, 4), List.of(2L)),
             new Damage("PAIR", "num_replicas: 2", List.of(2, 4), List.of(2L)));
 

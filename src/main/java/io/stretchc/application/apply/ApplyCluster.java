@@ -24,6 +24,7 @@ import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerDeletion;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -91,6 +92,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     private final DirectConnections direct = new DirectConnections();
     private final RemovalWatch removalWatch = new RemovalWatch(direct);
     private final BackgroundGaps backgroundGaps;
+    private volatile @Nullable JetStreamLimits observedLimits;
     private Hosts.@Nullable Lock hostLock;
     private @Nullable LiveAccounts accounts;
     private @Nullable ClusterConnectionSettings credentials;
@@ -170,7 +172,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
         this.connection = connection;
         this.console = console;
         this.topology = topology;
-        backgroundGaps = new BackgroundGaps(console.clock()::now);
+        backgroundGaps = new BackgroundGaps(console.clock()::now, console::say);
         lock = new ApplyLock(() -> ClusterLock.connect(
                 credentials().system(),
                 accounts().greetings(credentials().system()),
@@ -211,6 +213,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
             return observation.take();
         }
         ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(this::pause, observation);
+        observedLimits = new JetStreamLimits(topology.source(), snapshot);
         boolean mayLackUnloaded = lacksDeclared(snapshot) || UnloadedReplicas.needsListings(snapshot);
         return needs.unloaded() && mayLackUnloaded ? lookWithListings() : snapshot;
     }
@@ -362,7 +365,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
 
     @Override
     public Optional<StreamState> compareGaps(ClusterSnapshot snapshot, StreamState stream) throws QueryFault {
-        return backgroundGaps.compare(newGapProbe(), snapshot, stream);
+        return backgroundGaps.compare(newGapProbe(), snapshot, stream, limitsFor(snapshot));
     }
 
     /** Adds where the gaps are in the streams whose damage a plan lists, so that planning again has the same evidence. */
@@ -373,7 +376,13 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                 .toList();
         return snapshot.streams().isEmpty()
                 ? snapshot
-                : newGapProbe().probe(snapshot, GapProbe.Selection.only(damaged));
+                : newGapProbe().probe(snapshot, GapProbe.Selection.only(damaged), limitsFor(snapshot));
+    }
+
+    /** Polling leaves out the limits of accounts. */
+    private JetStreamLimits limitsFor(ClusterSnapshot snapshot) {
+        JetStreamLimits observed = observedLimits;
+        return observed == null ? new JetStreamLimits(topology.source(), snapshot) : observed;
     }
 
     private GapProbe newGapProbe() throws QueryFault {

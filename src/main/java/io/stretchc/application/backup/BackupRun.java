@@ -98,7 +98,7 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
     static Optional<String> findIncompleteLeader(StreamState stream, ClusterSnapshot snapshot) {
         Optional<ReplicaDamage> damage = ReplicaDamage.find(snapshot, stream)
                 .or(() -> ReplicaDamage.ofLeaderBehind(stream))
-                .filter(ReplicaDamage::lacksCompleteLeader);
+                .filter(ReplicaDamage::hasDoubtfulLeader);
         if (damage.isPresent()) {
             ServerName leader = stream.live().leader();
             return Optional.of(Messages.format(

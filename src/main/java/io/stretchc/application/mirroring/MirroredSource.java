@@ -7,6 +7,7 @@ import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.probe.GapProbe;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.snapshot.StreamEnds;
@@ -86,12 +87,16 @@ public final class MirroredSource implements AutoCloseable {
         return DisplayedArgument.quote(file.name()) + connection.toArguments();
     }
 
-    /** Observes both sites at the same time, and compares them. */
-    public Observation observe() throws QueryFault {
+    /**
+     * Observes both sites at the same time, and compares them.
+     *
+     * @param listed the streams whose replicas are listed; empty to create no consumer at all
+     */
+    public Observation observe(Optional<GapProbe.Selection> listed) throws QueryFault {
         var history = new LiveStreamHistory((site, account) -> sourceOf(site).account(account));
         var surveys = new TreeMap<SiteName, Survey>();
         var unreachable = new TreeMap<SiteName, String>();
-        for (Attempt attempt : history.queryEach(topology.sites(), this::survey)) {
+        for (Attempt attempt : history.queryEach(topology.sites(), site -> survey(site, listed))) {
             attempt.survey()
                     .ifPresentOrElse(
                             survey -> surveys.put(attempt.site(), survey),
@@ -114,10 +119,10 @@ public final class MirroredSource implements AutoCloseable {
     private record Attempt(SiteName site, Optional<Survey> survey, String failure) {}
 
     /** A site that rejects the credentials is running, so that must not look like a reason to fail over. */
-    private Attempt survey(SiteName site) throws QueryFault {
+    private Attempt survey(SiteName site, Optional<GapProbe.Selection> listed) throws QueryFault {
         Survey survey;
         try {
-            survey = sourceOf(site).surveyHealth();
+            survey = sourceOf(site).surveyHealth(listed);
         } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         } catch (QueryFault e) {

@@ -141,6 +141,10 @@ final class ClusterPlanning {
             throw new CommandExitException(
                     ExitCode.USAGE, "--prune needs the hosts, so it cannot be used with --snapshot");
         }
+        if (!request.compared().isEmpty()) {
+            throw new CommandExitException(
+                    ExitCode.USAGE, "--prune reads no replicas, so it cannot be used with --compare");
+        }
         PlanInput input = new ClusterPlanning(console, request, verifier, topology, null, null)
                 .inputFor(
                         topology.topology(),

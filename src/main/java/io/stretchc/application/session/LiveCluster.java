@@ -13,6 +13,7 @@ import io.stretchc.cluster.observe.probe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClientLimits;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.nats.ClusterConnectionSettings;
@@ -21,6 +22,7 @@ import io.stretchc.nats.JnatsQuery;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -96,8 +98,13 @@ public final class LiveCluster implements AutoCloseable {
     }
 
     /** Adds where the gaps of streams are; see {@link GapProbe}. */
-    public ClusterSnapshot withComparedGaps(ClusterSnapshot snapshot, GapProbe.Selection selection) throws QueryFault {
-        return gapProbe.probe(snapshot, selection);
+    public ClusterSnapshot withComparedGaps(
+            ClusterSnapshot snapshot, GapProbe.Selection selection, @Nullable ResolvedTopology topology)
+            throws QueryFault {
+        var limits = topology == null
+                ? new JetStreamLimits(List.of(), snapshot)
+                : new JetStreamLimits(topology.source(), snapshot);
+        return gapProbe.probe(snapshot, selection, limits);
     }
 
     /** Adds how much clients use of their limits; see {@link ClientProbe}. */

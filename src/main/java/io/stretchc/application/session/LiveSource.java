@@ -74,19 +74,21 @@ public final class LiveSource implements AutoCloseable {
     /**
      * Surveys the cluster for an assessment of its health. Replicas that differ, and consumers or mirrors beyond the
      * end of their stream, are normal under load, so these take a second observation. An outage is not prolonged by it.
+     *
+     * @param listed the streams whose replicas are listed; empty to create no consumer at all
      */
-    public Survey surveyHealth() throws QueryFault, CredentialsException {
+    public Survey surveyHealth(Optional<GapProbe.Selection> listed) throws QueryFault, CredentialsException {
         Survey first = survey();
         ClusterSnapshot snapshot = first.snapshot();
         boolean isOutage = snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup();
         if (isOutage || !HealthChecks.needsSecondSnapshot(topology, snapshot)) {
-            return examineHealth(first);
+            return examineHealth(first, listed);
         }
-        return examineHealth(survey().after(snapshot));
+        return examineHealth(survey().after(snapshot), listed);
     }
 
-    private Survey examineHealth(Survey survey) throws QueryFault {
-        Survey compared = withComparedGaps(survey, GapProbe.Selection.FOR_MONITORING);
+    private Survey examineHealth(Survey survey, Optional<GapProbe.Selection> listed) throws QueryFault {
+        Survey compared = listed.isPresent() ? withComparedGaps(survey, listed.get()) : survey;
         return withDefects(withCertificateFiles(withClientUsage(withMessageFlow(compared))));
     }
 
@@ -105,7 +107,7 @@ public final class LiveSource implements AutoCloseable {
                             "--compare takes ACCOUNT/STREAM, and the cluster has no stream %s",
                             Messages.quoteAll(unknown)));
         }
-        return Objects.requireNonNull(session).cluster().withComparedGaps(snapshot, selection);
+        return Objects.requireNonNull(session).cluster().withComparedGaps(snapshot, selection, topology);
     }
 
     /** Adds to the latest survey the defects that have a repair, and that last. An outage is not prolonged by that. */

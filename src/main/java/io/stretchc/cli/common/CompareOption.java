@@ -5,6 +5,9 @@ import picocli.CommandLine.Option;
 
 /** The option that names streams whose gaps are compared, besides those that a command chooses. */
 public final class CompareOption {
+    /** For the description of each command that lists replicas. */
+    public static final String CHANGES_HELP = "Makes no changes, apart from temporary consumers that compare replicas.";
+
     @Option(
             names = "--compare",
             paramLabel = "STREAM",
@@ -14,5 +17,12 @@ public final class CompareOption {
 
     public List<String> streams() {
         return streams;
+    }
+
+    /** Rejects the option for a command that reads a snapshot file. */
+    public void rejectForSnapshot() {
+        if (!streams.isEmpty()) {
+            throw new UsageException("--compare needs a live cluster, so it cannot be used with --snapshot");
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.stretchc.application.session.MirroredFile;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.change.baseline.ChangePlanner.Restarts;
 import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.CompareOption;
 import io.stretchc.cli.common.EnumConverter;
 import io.stretchc.cli.common.UsageException;
 import io.stretchc.cli.common.VersionConverter;
@@ -40,7 +41,8 @@ import picocli.CommandLine.Spec;
         name = "plan",
         description = {
             "Create a plan that brings the cluster to the state that the topology declares.",
-            "Makes no changes: review the plan, then run `apply`. If servers are unreachable, say whether they are"
+            CompareOption.CHANGES_HELP
+                    + " Review the plan, then run `apply`. If servers are unreachable, say whether they are"
                     + " permanently lost (--lost) or will return (--unavailable)."
         },
         footerHeading = AbstractCommand.EXAMPLES,
@@ -186,7 +188,8 @@ public final class PlanCommand extends AbstractCommand {
         Optional<SiteName> lostSite =
                 sites.stream().filter(site -> lost.equals(List.of(site.text()))).findFirst();
         boolean isForOneCluster = (!lost.isEmpty() && lostSite.isEmpty())
-                || Stream.of(unavailable, toDrain, targets).anyMatch(names -> !names.isEmpty())
+                || Stream.of(unavailable, toDrain, targets, options.compare.streams())
+                        .anyMatch(names -> !names.isEmpty())
                 || Stream.of(technique, backupsDirectory, options.snapshotFile, options.earlierSnapshotFile)
                         .anyMatch(Objects::nonNull);
         if (isForOneCluster) {

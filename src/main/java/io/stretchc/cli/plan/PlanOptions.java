@@ -39,7 +39,7 @@ final class PlanOptions {
     String earlierSnapshotFile;
 
     @Mixin
-    private final CompareOption compare = new CompareOption();
+    final CompareOption compare = new CompareOption();
 
     @Mixin
     final ConnectionOptions connectionOptions = new ConnectionOptions();
@@ -50,6 +50,9 @@ final class PlanOptions {
     }
 
     PlanRequest toRequest(String topologyFile) {
+        if (snapshotFile != null) {
+            compare.rejectForSnapshot();
+        }
         return new PlanRequest(
                 topologyFile,
                 snapshotFile,

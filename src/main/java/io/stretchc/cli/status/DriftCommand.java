@@ -85,7 +85,7 @@ public final class DriftCommand extends AbstractCommand {
 
     private ExitCode reportMirrored(Console console, MirroredFile file) throws QueryFault, CredentialsException {
         try (var both = new MirroredSource(console, source.connectionOptions.connection(), file)) {
-            MirroredSource.Observation observation = both.observe();
+            MirroredSource.Observation observation = both.observe(/* listed= */ Optional.empty());
             var sites = new TreeMap<SiteName, TopologyDiff>();
             for (MirroredSource.Site site : observation.sites()) {
                 ClusterSnapshot snapshot = withoutOtherForms(file, site);

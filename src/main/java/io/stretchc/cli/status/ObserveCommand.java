@@ -6,6 +6,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.CompareOption;
 import io.stretchc.cli.common.ConnectionOptions;
 import io.stretchc.cluster.observe.probe.ArchiveReader;
 import io.stretchc.cluster.observe.probe.GapProbe;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "observe",
         description = {
             "Save the state of a live cluster as a snapshot file.",
-            "Makes no changes. Needs credentials for the system account."
+            CompareOption.CHANGES_HELP + " Needs credentials for the system account."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -76,7 +77,9 @@ public final class ObserveCommand extends AbstractCommand {
         try (var live = LiveCluster.connect(
                 console.clock(), connectionOptions.connection().findCredentials(console, topology))) {
             ClusterSnapshot snapshot = live.withMessageFlow(live.withComparedGaps(
-                    live.observe(LiveCluster.expected(topology)), GapProbe.Selection.withinBudgetAnd(List.of())));
+                    live.observe(LiveCluster.expected(topology)),
+                    GapProbe.Selection.withinBudgetAnd(List.of()),
+                    topology));
             return topology == null ? snapshot : live.withClientUsage(snapshot, topology);
         }
     }

@@ -12,9 +12,11 @@ import io.stretchc.application.session.MirroredFile;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.CompareOption;
 import io.stretchc.cli.common.OptionChecks;
 import io.stretchc.cli.common.UsageException;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.probe.GapProbe;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.assessment.Guidance;
@@ -55,7 +57,10 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc status}: compares the live cluster with its topology. */
 @Command(
         name = "status",
-        description = {"Show the health of a cluster, the impact on clients, and the next step.", "Makes no changes."},
+        description = {
+            "Show the health of a cluster, the impact on clients, and the next step.",
+            CompareOption.CHANGES_HELP
+        },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc status topologies/stretch.yaml",
@@ -152,7 +157,7 @@ public final class StatusCommand extends AbstractCommand {
             if (watchSeconds != null) {
                 return watch(console, watchSeconds, () -> observeAndRenderBoth(console, sites, stores));
             }
-            MirroredSource.Observation observation = sites.observe();
+            MirroredSource.Observation observation = sites.observe(selectListedStreams());
             MirroredStatus status = statusOf(sites, observation, stores);
             console.print(
                     format == Format.openmetrics
@@ -176,7 +181,7 @@ public final class StatusCommand extends AbstractCommand {
 
     private String observeAndRenderBoth(Console console, MirroredSource sites, StoreStatus stores) {
         try {
-            return renderBoth(console, statusOf(sites, sites.observe(), stores));
+            return renderBoth(console, statusOf(sites, sites.observe(selectListedStreams()), stores));
         } catch (QueryFault e) {
             return renderFailure("out of reach", e.getMessage());
         }
@@ -205,6 +210,12 @@ public final class StatusCommand extends AbstractCommand {
         return MetricsMirroredStatus.render(status, faultTolerances, backedUpUntil);
     }
 
+    /** Monitoring repeats every few seconds, and so lists only the replicas of streams that are known to differ. */
+    private Optional<GapProbe.Selection> selectListedStreams() {
+        boolean isMonitoring = watchSeconds != null || format == Format.openmetrics;
+        return Optional.of(isMonitoring ? GapProbe.Selection.ONLY_DIFFERING : GapProbe.Selection.FOR_STATUS);
+    }
+
     private void checkUsage() {
         OptionChecks.requireInRange("--watch", watchSeconds, 1, 3600);
         if (watchSeconds != null && !source.isLive()) {
@@ -223,7 +234,9 @@ public final class StatusCommand extends AbstractCommand {
     private ExitCode printOnce(StatusContext context, LiveSource live, @Nullable SavedStreams backups)
             throws QueryFault, CredentialsException {
         Console console = context.console();
-        Survey survey = source.isLive() ? live.surveyHealth() : source.survey(console, context.topology(), live);
+        Survey survey = source.isLive()
+                ? live.surveyHealth(selectListedStreams())
+                : source.survey(console, context.topology(), live);
         ClusterSnapshot snapshot = survey.snapshot();
         LiveTopology current =
                 context.topology().withRunningGenerations(snapshot).withCurrentNames(snapshot);
@@ -248,7 +261,7 @@ public final class StatusCommand extends AbstractCommand {
     /** Observes once for {@code --watch}. A failure becomes part of the output, and the watch continues. */
     private String observeAndRender(StatusContext context, LiveSource live) {
         try {
-            Survey survey = live.surveyHealth();
+            Survey survey = live.surveyHealth(selectListedStreams());
             ClusterSnapshot snapshot = survey.snapshot();
             Census census = context.topology()
                     .withRunningGenerations(snapshot)

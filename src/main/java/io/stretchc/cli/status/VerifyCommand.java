@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Run all health checks on a cluster, and print PASS, FAIL or UNKNOWN for each.",
-            "Makes no changes. Exits with code 3 if a check fails, or lacks a reply."
+            CompareOption.CHANGES_HELP + " Exits with code 3 if a check fails, or lacks a reply."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -107,6 +107,9 @@ public final class VerifyCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) throws QueryFault, CredentialsException {
+        if (!source.isLive()) {
+            compare.rejectForSnapshot();
+        }
         String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
         Optional<MirroredFile> mirrored = source.findMirrored(console, file);
         if (mirrored.isPresent()) {
@@ -128,7 +131,7 @@ public final class VerifyCommand extends AbstractCommand {
             throw ClusterSourceOptions.needsOneSite("--config", file);
         }
         try (var both = new MirroredSource(console, source.connectionOptions.connection(), file)) {
-            MirroredSource.Observation observation = both.observe();
+            MirroredSource.Observation observation = both.observe(Optional.of(GapProbe.Selection.ONLY_DIFFERING));
             var sites = new TreeMap<SiteName, VerifyView>();
             for (MirroredSource.Site site : observation.sites()) {
                 Result result = source.withHosts(

@@ -44,15 +44,24 @@ public final class GapComparison {
 
     /**
      * Returns whether the size and the settings of a stream allow a listing, which takes a consumer. A work queue rejects that, an interest
-     * stream would keep messages for it, and it must not take the last place from an application. Each replica removes
-     * messages with a TTL at its own time.
+     * stream would keep messages for it. Each replica removes messages with a TTL at its own time.
      */
-    public static boolean isPossibleFor(StreamState stream) {
-        ParsedStreamConfig config = stream.config().parsed();
+    private static boolean isSuitable(StreamState stream) {
         return stream.config().hasLimitsRetention()
                 && costOf(stream) <= MAX_COST
-                && !config.allowsMessageTtl()
-                && (config.maxConsumers() <= 0 || stream.consumers().size() + 1 < config.maxConsumers());
+                && !stream.config().parsed().allowsMessageTtl();
+    }
+
+    /** Returns whether a stream allows a listing, whose consumer must not take the last place from an application. */
+    public static boolean isPossibleFor(ClusterSnapshot snapshot, StreamState stream, JetStreamLimits limits) {
+        ServerLimits server = Optional.ofNullable(snapshot.meta().live().leader())
+                .flatMap(snapshot::server)
+                .map(leader -> leader.live().limits())
+                .orElse(ServerLimits.NONE);
+        return isSuitable(stream)
+                && limits.consumerLimit(stream.account(), stream.config().parsed(), server)
+                        .map(limit -> stream.consumers().size() + 1 < limit.count())
+                        .orElse(true);
     }
 
     /** Returns the work of listing one replica, as a number of small messages. */
@@ -62,7 +71,7 @@ public final class GapComparison {
 
     /** Returns a comparison without a listing yet; empty if the stream needs none, or cannot be listed now. */
     public static Optional<GapComparison> begin(ClusterSnapshot snapshot, StreamState stream) {
-        if (!isMissing(stream) || !isPossibleFor(stream) || !isSettled(stream)) {
+        if (!isMissing(stream) || !isSuitable(stream) || !isSettled(stream)) {
             return Optional.empty();
         }
         return ComparedReplicas.of(snapshot, stream)
@@ -151,7 +160,7 @@ public final class GapComparison {
                         .allMatch(difference -> difference.bySize()
                                 && servers.contains(difference.lacking())
                                 && servers.contains(difference.holder()))) {
-            return ComparedReplicas.MATCHING.withListedGaps();
+            return new ComparedReplicas(List.of(), counts.behind()).withListedGaps();
         }
         Stream<Difference> further =
                 found.stream().filter(difference -> !counts.lacks(difference.lacking(), difference.holder()));

@@ -30,9 +30,13 @@ public final class JetStreamLimits {
     private final SortedMap<String, AccountState> accounts = new TreeMap<>();
 
     public JetStreamLimits(Topology topology, ClusterSnapshot snapshot) {
+        this(topology.access().accounts(), snapshot);
+    }
+
+    public JetStreamLimits(List<AccountSpec> declared, ClusterSnapshot snapshot) {
         Map<String, List<StreamState>> streams =
                 snapshot.streams().stream().collect(Collectors.groupingBy(StreamState::account));
-        for (AccountSpec account : topology.access().accounts()) {
+        for (AccountSpec account : declared) {
             String name = account.name().text();
             AccountTier tier = AccountTier.declaredBy(account);
             if (tier.hasLimits()) {

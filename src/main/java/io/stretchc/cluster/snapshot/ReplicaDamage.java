@@ -29,7 +29,7 @@ public record ReplicaDamage(
     public enum Basis {
         PROOF("the others cannot be right"),
         RESTARTS("only the others can have changed at a restart, or begun incomplete"),
-        SETTINGS("the others have gaps, although the stream allows no deletions"),
+        SETTINGS("the others have gaps, although the stream now allows no deletions"),
         MAJORITY("they are the majority, which is no proof"),
         EACH_MESSAGE("a majority agrees with it on each message, which is no proof"),
         ORIGINAL("the others are on stand-ins"),
@@ -108,6 +108,25 @@ public record ReplicaDamage(
     public boolean lacksCompleteLeader() {
         ServerName leader = stream.live().leader();
         return leader == null || !isComplete(leader);
+    }
+
+    /**
+     * Returns whether the leader is not complete, or counts as such only because the gaps of a quorum were not listed. A repair
+     * may keep such a leader with approval, but nothing may rely on its messages.
+     */
+    public boolean hasDoubtfulLeader() {
+        if (lacksCompleteLeader()) {
+            return true;
+        }
+        long gapsOfLeader =
+                stream.replicaOn(stream.live().leader()).orElseThrow().countGaps();
+        long opponents = replicasOn(damaged)
+                .filter(replica -> replica.countGaps() > gapsOfLeader)
+                .count();
+        return basis == Basis.LEADER
+                && !comparison.gapsListed()
+                && !stream.config().hasInterestRetention()
+                && Quorum.isReached(opponents, stream.members().size());
     }
 
     /** Returns the damaged servers that lack messages which a complete replica has. */

@@ -29,9 +29,10 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Proof.</b> No deletion lowers the last sequence, and no consumer needs a message below all ack floors.
  *   <li><b>Restarts.</b> A server skips deletions when it stops, and finds files missing when it starts. One that has run
  *       since before the oldest message has done neither.
- *   <li><b>Settings.</b> The gaps of a stream that allows no deletions are losses.
+ *   <li><b>Settings.</b> The gaps of a stream that allows no deletions are losses, unless a quorum has them: they can be
+ *       older than that setting.
  *   <li><b>Majority.</b> Replicas that can have been incomplete from their creation do not vote for an absence. Nor do
- *       several agree on one just because they have equally many gaps. Among sides of one size, each message has its own vote.
+ *       several followers agree on one just because they have equally many gaps. Among sides of one size, each message has its own vote.
  *   <li><b>Consumers.</b> Acknowledgements and purges move the consumers of an interest stream, so a replica that starts
  *       beyond all of them has lost its first messages, unless a client may have deleted them.
  *   <li><b>Leader.</b> What clients read stays as it is.
@@ -157,6 +158,11 @@ final class ReplicaVote {
             return Basis.RESTARTS;
         }
         if (rivals.stream().allMatch(side -> countVotes(side) < countVotes(winner))) {
+            if (winner.has(stream.live().leader())
+                    && rivals.stream()
+                            .anyMatch(side -> isQuorum(side) && mayOnlyLookAlike(side) && countVotes(side) > 0)) {
+                return Basis.LEADER;
+            }
             return winner.servers().size() > 1 ? Basis.MAJORITY : Basis.ORIGINAL;
         }
         if (!hasForbiddenGaps(winner) && rivals.stream().allMatch(this::hasForbiddenGaps)) {
@@ -179,9 +185,11 @@ final class ReplicaVote {
                         server -> !disproved.contains(server) && sides.stream().noneMatch(side -> side.has(server)));
         boolean isHarmless = winner.has(stream.live().leader())
                 && winner.position().holders().isEmpty();
-        boolean isMajority =
-                Quorum.isReached(winner.servers().size(), stream.members().size());
-        return hasUnknown && basis != Basis.PROOF && !isHarmless && !isMajority;
+        return hasUnknown && basis != Basis.PROOF && !isHarmless && !isQuorum(winner);
+    }
+
+    private boolean isQuorum(Side side) {
+        return Quorum.isReached(side.servers().size(), stream.members().size());
     }
 
     /** Returns whether a dispute with another side can only have been caused by this one. */
@@ -240,7 +248,7 @@ final class ReplicaVote {
     /** Deleting single messages moves no consumer, so a leader with a quorum may be right against restarted servers. */
     private boolean mayHaveAppliedDeletions(Side side) {
         return side.has(stream.live().leader())
-                && Quorum.isReached(side.servers().size(), stream.members().size())
+                && isQuorum(side)
                 && side.position().holders().stream().allMatch(this::mayHaveRestarted)
                 && !stream.config().parsed().deniesDelete();
     }
@@ -272,8 +280,12 @@ final class ReplicaVote {
         }
         long originals =
                 side.servers().stream().filter(server -> !isStandIn(server)).count();
-        boolean mayOnlyLookAlike = !comparison.gapsListed() && hasMoreGapsThanAHolder(side);
-        return hasInterest() || mayOnlyLookAlike ? Math.min(1, originals) : originals;
+        return hasInterest() || mayOnlyLookAlike(side) ? Math.min(1, originals) : originals;
+    }
+
+    /** The side of the leader keeps its votes, or fewer stale followers would bring deleted messages back. */
+    private boolean mayOnlyLookAlike(Side side) {
+        return !comparison.gapsListed() && !side.has(stream.live().leader()) && hasMoreGapsThanAHolder(side);
     }
 
     private boolean isBackedByMajority(Side side) {
@@ -283,6 +295,7 @@ final class ReplicaVote {
     private boolean hasForbiddenGaps(Side side) {
         return stream.config().hasLimitsRetention()
                 && stream.config().parsed().forbidsGaps()
+                && !isQuorum(side)
                 && hasMoreGapsThanAHolder(side);
     }
 

@@ -17,6 +17,15 @@ final class BackupRunTest {
         assertThat(findObstacle(cluster.snapshot())).get().asString().contains("its leader `emea_1` lacks messages");
     }
 
+    @Test
+    void norDoesALeaderThatMayHaveMissedADeletion() {
+        ClusterFixture cluster = ClusterFixture.healthy().damaged("foo", "us_1", 1);
+        assertThat(findObstacle(cluster.snapshot())).isEmpty();
+
+        cluster.damaged("foo", "us_2", 1);
+        assertThat(findObstacle(cluster.snapshot())).get().asString().contains("its leader `emea_1` differs");
+    }
+
     private static Optional<String> findObstacle(ClusterSnapshot snapshot) {
         return BackupRun.findIncompleteLeader(snapshot.stream("APP", "foo").orElseThrow(), snapshot);
     }

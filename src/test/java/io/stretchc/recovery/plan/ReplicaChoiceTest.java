@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.GapComparison;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
@@ -50,10 +51,14 @@ final class ReplicaChoiceTest {
     private static final Instant FIRST_MESSAGE = BEFORE_FIRST_MESSAGE.plusSeconds(60);
     private static final Instant AFTER_FIRST_MESSAGE = FIRST_MESSAGE.plusSeconds(60);
 
+    private static final Set<Kind> LISTED = Set.of(Kind.LOG, Kind.BUCKET, Kind.SEALED_LOG);
+
     enum Kind {
         LOG("limits", ""),
         BUCKET("limits", ",\"allow_rollup_hdrs\":true"),
         UNLISTABLE_LOG("limits", ",\"max_consumers\":1"),
+        SEALED_LOG("limits", ",\"deny_delete\":true,\"deny_purge\":true"),
+        UNLISTABLE_SEALED_LOG("limits", ",\"deny_delete\":true,\"deny_purge\":true,\"max_consumers\":1"),
         WORK_QUEUE("workqueue", ""),
         INTEREST("interest", ""),
         INTEREST_WITHOUT_DELETIONS("interest", ",\"deny_delete\":true");
@@ -184,7 +189,7 @@ final class ReplicaChoiceTest {
      */
     private static void checkOneFault(Case drawn, Plan plan) {
         boolean mayFollowersHaveLost = drawn.kind().retention.equals("interest")
-                || (drawn.haveAllRestarted() && drawn.kind() != Kind.LOG && drawn.kind() != Kind.BUCKET);
+                || (drawn.haveAllRestarted() && !LISTED.contains(drawn.kind()));
         if (mayFollowersHaveLost && drawn.faults().get(0) == Fault.MISSED_DELETION) {
             assertThat(keptBy(plan)).containsExactly(SERVERS.get(0));
             assertThat(Objects.requireNonNull(plan.losses().get(0).choice()).restored())
@@ -259,6 +264,17 @@ final class ReplicaChoiceTest {
         var drawn = new Case(Kind.LOG, Fault.LOST_MIDDLE_BLOCK, Fault.LOST_OTHER_BLOCK_OF_THAT_SIZE, Fault.NONE);
 
         assertThat(keptBy(planRepair(drawn).orElseThrow())).containsExactly(SERVERS.get(2));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SEALED_LOG", "UNLISTABLE_SEALED_LOG"})
+    void aDeletionFromBeforeTheStreamWasSealedIsNotUndone(Kind kind) {
+        Plan plan = planRepair(new Case(kind, Fault.NONE, Fault.NONE, Fault.MISSED_DELETION))
+                .orElseThrow();
+
+        assertThat(keptBy(plan)).contains(SERVERS.get(0)).doesNotContain(SERVERS.get(2));
+        assertThat(savedBy(plan)).contains(SERVERS.get(2));
+        assertThat(plan.needsApprovalById()).isTrue();
     }
 
     @Test
@@ -370,7 +386,9 @@ final class ReplicaChoiceTest {
     }
 
     private static StreamState withListings(Case drawn, ClusterSnapshot snapshot, StreamState stream) {
+        var limits = new JetStreamLimits(List.of(), snapshot);
         return GapComparison.begin(snapshot, stream)
+                .filter(begun -> GapComparison.isPossibleFor(snapshot, stream, limits))
                 .map(begun -> begun.followedBy(begun.servers().stream()
                         .collect(Collectors.toMap(
                                 server -> server,

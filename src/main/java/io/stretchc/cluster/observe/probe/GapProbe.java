@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.monitoring.JetStreamReader;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ClusterSnapshot.Group;
 import io.stretchc.cluster.snapshot.GapComparison;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
@@ -36,12 +37,6 @@ public final class GapProbe {
 
     private static final Logger LOG = LoggerFactory.getLogger(GapProbe.class);
 
-    private static final long BUDGET_MESSAGES = 500_000;
-    private static final long MAX_MONITORED_COST = 100_000;
-
-    /** Even the smallest stream takes several temporary consumers. */
-    private static final long MIN_COST = BUDGET_MESSAGES / 32;
-
     /** Nearly every bucket has gaps, so they are less of a reason to look. */
     private static final long ROUTINE_COST_FACTOR = 4;
 
@@ -58,7 +53,7 @@ public final class GapProbe {
         /**
          * Lists the messages on each of these servers, once it has reached the given sequence.
          *
-         * @return empty if the server rejects that, for lack of a permission or because of a limit
+         * @return empty if the server rejects that, for lack of a permission or because of a limit, or places no consumer on one of them
          */
         Optional<Map<ServerName, SequenceSet>> list(StreamState stream, List<ServerName> servers, long lastSequence)
                 throws QueryFault;
@@ -84,23 +79,36 @@ public final class GapProbe {
         }
     }
 
+    /** How much is listed at most. Even the smallest stream takes several temporary consumers, and so its share. */
+    public record Budget(int streams, long messages) {
+        private static final Budget NONE = new Budget(0, 0);
+
+        private long costOf(StreamState stream) {
+            long cost = Math.max(messages / Math.max(1, streams), GapComparison.costOf(stream));
+            return hasRoutineGaps(stream) ? cost * ROUTINE_COST_FACTOR : cost;
+        }
+    }
+
     /**
      * The streams that are compared, besides those that are known to differ.
      *
      * @param named those that are compared whatever the budget, as {@code ACCOUNT/STREAM}
      * @param isWanted selects those on which the budget is spent
      */
-    public record Selection(List<String> named, Predicate<StreamState> isWanted) {
-        /** Monitoring runs often, and so leaves out buckets and large streams. */
-        public static final Selection FOR_MONITORING =
-                new Selection(List.of(), stream -> !hasRoutineGaps(stream) && costOf(stream) <= MAX_MONITORED_COST);
+    public record Selection(List<String> named, Budget budget, Predicate<StreamState> isWanted) {
+        /** A look at the status must be quick, and so leaves out buckets and all but a few small streams. */
+        public static final Selection FOR_STATUS =
+                new Selection(List.of(), new Budget(4, 20_000), stream -> !hasRoutineGaps(stream));
+
+        /** For commands that repeat every few seconds. */
+        public static final Selection ONLY_DIFFERING = only(List.of());
 
         public static Selection withinBudgetAnd(List<String> named) {
-            return new Selection(named, stream -> true);
+            return new Selection(named, new Budget(32, 500_000), stream -> true);
         }
 
         public static Selection only(List<String> named) {
-            return new Selection(named, stream -> false);
+            return new Selection(named, Budget.NONE, stream -> false);
         }
 
         private boolean names(ClusterSnapshot snapshot, StreamState stream) {
@@ -140,12 +148,13 @@ public final class GapProbe {
     /**
      * Returns the snapshot with the result for as many streams as the budget allows. There is none while a failover may be due.
      */
-    public ClusterSnapshot probe(ClusterSnapshot snapshot, Selection selection) throws QueryFault {
+    public ClusterSnapshot probe(ClusterSnapshot snapshot, Selection selection, JetStreamLimits limits)
+            throws QueryFault {
         if (ReplicaProbe.isOutage(snapshot)) {
             return snapshot;
         }
         List<StreamState> candidates = snapshot.streams().stream()
-                .filter(stream -> canCompare(snapshot, stream))
+                .filter(stream -> canCompare(snapshot, stream, limits))
                 .toList();
         Set<StreamState> selected = Collections.newSetFromMap(new IdentityHashMap<>());
         selected.addAll(candidates.stream()
@@ -154,7 +163,7 @@ public final class GapProbe {
                 .toList());
         if (snapshot.streams().stream().noneMatch(ReplicaProbe::isDegraded)) {
             selected.addAll(selectWithinBudget(
-                    candidates.stream().filter(selection.isWanted()).toList()));
+                    candidates.stream().filter(selection.isWanted()).toList(), selection.budget()));
         }
         if (selected.isEmpty()) {
             return snapshot;
@@ -168,30 +177,26 @@ public final class GapProbe {
     }
 
     /** Returns whether a stream needs a comparison, and an attempt can succeed. */
-    public boolean canCompare(ClusterSnapshot snapshot, StreamState stream) {
+    public boolean canCompare(ClusterSnapshot snapshot, StreamState stream, JetStreamLimits limits) {
         return GapComparison.begin(snapshot, stream).isPresent()
+                && GapComparison.isPossibleFor(snapshot, stream, limits)
                 && snapshot.meta().live().leader() != null
                 && replicas.canRead(stream);
     }
 
     /** Takes the cheapest first, and among equals the order of the snapshot, so that consecutive commands agree. */
-    private static List<StreamState> selectWithinBudget(List<StreamState> streams) {
+    private static List<StreamState> selectWithinBudget(List<StreamState> streams, Budget budget) {
         var selected = new ArrayList<StreamState>();
         long spent = 0;
         for (StreamState stream : streams.stream()
-                .sorted(Comparator.comparing(GapProbe::hasRoutineGaps).thenComparingLong(GapProbe::costOf))
+                .sorted(Comparator.comparing(GapProbe::hasRoutineGaps).thenComparingLong(budget::costOf))
                 .toList()) {
-            if (spent + costOf(stream) <= BUDGET_MESSAGES) {
-                spent += costOf(stream);
+            if (spent + budget.costOf(stream) <= budget.messages()) {
+                spent += budget.costOf(stream);
                 selected.add(stream);
             }
         }
         return selected;
-    }
-
-    private static long costOf(StreamState stream) {
-        long cost = Math.max(MIN_COST, GapComparison.costOf(stream));
-        return hasRoutineGaps(stream) ? cost * ROUTINE_COST_FACTOR : cost;
     }
 
     private StreamState withResult(ClusterSnapshot snapshot, StreamState stream) {

@@ -19,7 +19,7 @@ public enum ReplicaAgreement {
     static ReplicaAgreement of(ClusterSnapshot snapshot, StreamState stream) {
         Optional<ReplicaDamage> damage = ReplicaDamage.find(snapshot, stream);
         if (damage.isPresent()) {
-            return damage.get().lacksCompleteLeader() ? LEADER_INCOMPLETE : FOLLOWER_INCOMPLETE;
+            return damage.get().hasDoubtfulLeader() ? LEADER_INCOMPLETE : FOLLOWER_INCOMPLETE;
         }
         if (ReplicaDamage.ofLeaderBehind(stream).isPresent()) {
             return LEADER_INCOMPLETE;

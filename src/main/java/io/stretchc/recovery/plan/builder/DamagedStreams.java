@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.GapComparison;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.status.checks.InterestCleanup;
 import io.stretchc.language.topology.ServerName;
@@ -156,10 +157,11 @@ public final class DamagedStreams {
 
     /** Says in advance where {@code apply} can compare only counts before it discards a replica. */
     private List<PlanWarning> findUncomparableGaps() {
+        var limits = new JetStreamLimits(context.topology(), context.snapshot());
         List<StreamId> streams = context.snapshot().streams().stream()
                 .filter(GapComparison::isMissing)
-                .filter(stream ->
-                        !GapComparison.isPossibleFor(stream) || !context.hasCredentialsFor(StreamId.of(stream)))
+                .filter(stream -> !GapComparison.isPossibleFor(context.snapshot(), stream, limits)
+                        || !context.hasCredentialsFor(StreamId.of(stream)))
                 .filter(stream ->
                         actions.stream().anyMatch(action -> ReplicaEffect.discardsUnlistedGaps(action, stream)))
                 .map(StreamId::of)
@@ -232,7 +234,7 @@ public final class DamagedStreams {
                     + " keep them, first make a complete replica the leader, or back up its store.";
         }
         String risk = damage.staleServers().isEmpty()
-                ? "The replica that is kept has gaps too, so a discarded one may have" + " messages that it lacks."
+                ? "The replica that is kept has gaps too, so a discarded one may have messages that it lacks."
                 : "The messages that only the discarded replicas have leave the stream.";
         String alternative = damage.basis() == ReplicaDamage.Basis.LEADER
                 ? " To keep another replica instead, make it the leader, and plan again."

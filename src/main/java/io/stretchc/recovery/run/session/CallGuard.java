@@ -61,11 +61,8 @@ public record CallGuard(ApplySession session) {
     private Optional<String> checkReplicas(
             ReplicaGuard guard, Step step, StepWatchdog watchdog, ClusterSnapshot snapshot) throws ApplyFailure {
         ComparedGaps gaps = compareGaps(guard, step, snapshot);
+        watchdog.allowForListings(gaps);
         if (!gaps.pending().isEmpty()) {
-            if (gaps.failure().isEmpty()) {
-                watchdog.restartTimeout(); // A listing takes as long as the stream's size requires, and has its own
-                // timeouts.
-            }
             return describeUndecided(gaps.pending());
         }
         guard.check(step, gaps.snapshot());

@@ -19,8 +19,10 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Stops the run when a step has made no progress for too long, or waits for something that can no longer happen. */
@@ -55,6 +57,7 @@ public final class StepWatchdog {
     private final ElapsedTimer sinceBegin;
     private final ReplicationProgress replication = new ReplicationProgress();
     private final WaitProgress progress = new WaitProgress();
+    private final Set<StreamId> listedStreams = new HashSet<>();
     private long timeoutStartNanos;
 
     /** Creates the watchdog of a step that only its conditions can hold up. */
@@ -88,6 +91,14 @@ public final class StepWatchdog {
     /** Gives the step its full timeout again, after a repair that brings its end nearer. */
     public void restartTimeout() {
         timeoutStartNanos = session.clock().nanos();
+    }
+
+    /** The first listing of a stream takes as long as its size requires, and has its own timeouts. */
+    void allowForListings(ComparedGaps gaps) {
+        if (gaps.awaitsFirstResult(listedStreams)) {
+            restartTimeout();
+        }
+        listedStreams.addAll(gaps.finished());
     }
 
     /** Checks a step that is not done after this snapshot, and throws if it should stop waiting. */

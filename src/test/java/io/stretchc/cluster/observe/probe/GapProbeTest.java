@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.probe.GapProbe.Selection;
+import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.AccountTier;
+import io.stretchc.cluster.snapshot.AccountUsage;
+import io.stretchc.cluster.snapshot.AssetLimits;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.GapComparison;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -64,7 +70,7 @@ final class GapProbeTest {
     @Test
     void anotherGapInEveryListingIsDamage() throws QueryFault {
         ClusterSnapshot probed =
-                new GapProbe(new FakeReplicas(listing -> only(7))).probe(observe(1, "", 90), WITHIN_BUDGET);
+                probe(new GapProbe(new FakeReplicas(listing -> only(7))), observe(1, "", 90), WITHIN_BUDGET);
 
         assertThat(findDamage(probed).orElseThrow().damaged()).containsExactly(SERVERS.get(2));
     }
@@ -73,7 +79,7 @@ final class GapProbeTest {
     void aDeletionThatArrivesBeforeTheLastListingIsNot() throws QueryFault {
         var replicas = new FakeReplicas(listing -> listing < 2 ? SequenceSet.EMPTY : only(5));
 
-        ClusterSnapshot probed = new GapProbe(replicas).probe(observe(1, BUCKET, 90), WITHIN_BUDGET);
+        ClusterSnapshot probed = probe(new GapProbe(replicas), observe(1, BUCKET, 90), WITHIN_BUDGET);
 
         assertThat(findDamage(probed)).isEmpty();
         assertThat(probed.streams()).noneMatch(GapComparison::isMissing);
@@ -85,7 +91,7 @@ final class GapProbeTest {
         assertThat(findDamage(observed)).isPresent();
 
         assertThat(findDamage(
-                        new GapProbe(new FakeReplicas(listing -> only(5))).probe(observed, Selection.only(List.of()))))
+                        probe(new GapProbe(new FakeReplicas(listing -> only(5))), observed, Selection.only(List.of()))))
                 .isEmpty();
     }
 
@@ -95,17 +101,80 @@ final class GapProbeTest {
         var replicas = new FakeReplicas(listing -> only(5));
         var probe = new GapProbe(replicas);
 
-        probe.probe(observed, Selection.FOR_MONITORING);
+        probe(probe, observed, Selection.FOR_STATUS);
         assertThat(replicas.listings()).hasValue(0);
 
-        probe.probe(observed, WITHIN_BUDGET);
-        ClusterSnapshot probed = probe.probe(observed, Selection.withinBudgetAnd(List.of("APP/S999")));
+        probe(probe, observed, WITHIN_BUDGET);
+        ClusterSnapshot probed = probe(probe, observed, Selection.withinBudgetAnd(List.of("APP/S999")));
         assertThat(replicas.listings()).hasValue(9);
         assertThat(probed.streams())
                 .filteredOn(stream -> !GapComparison.isMissing(stream))
                 .extracting(StreamState::name)
                 .hasSize(9)
                 .contains("S999");
+    }
+
+    @Test
+    void statusListsFourStreamsAndMonitoringNone() throws QueryFault {
+        ClusterSnapshot observed = observe(10, "", 90);
+        var replicas = new FakeReplicas(listing -> only(5));
+
+        probe(new GapProbe(replicas), observed, Selection.ONLY_DIFFERING);
+        assertThat(replicas.listings()).hasValue(0);
+
+        probe(new GapProbe(replicas), observed, Selection.FOR_STATUS);
+        assertThat(replicas.listings()).hasValue(4);
+    }
+
+    @Test
+    void aListingLeavesTheLastConsumerOfTheAccountsLimit() throws QueryFault {
+        assertThat(countListingsWithAccountLimit(1)).isZero();
+        assertThat(countListingsWithAccountLimit(2)).isOne();
+    }
+
+    private static int countListingsWithAccountLimit(int maxConsumers) throws QueryFault {
+        ClusterSnapshot observed = observe(1, "", 90);
+        var replicas = new FakeReplicas(listing -> only(5));
+        var assets = new AssetLimits(maxConsumers, 0, 0, 0, /* requiresMaxBytes= */ false);
+        var tier = new AccountTier(AccountTier.ANY_REPLICAS, -1, -1, -1, AccountUsage.NONE, assets);
+        var account = new AccountState("APP", "APP", AccountState.Status.ACTIVE, null, List.of(tier), List.of());
+        probe(new GapProbe(replicas), observed.withAccounts(List.of(account)), WITHIN_BUDGET);
+        return replicas.listings().get();
+    }
+
+    @Test
+    void aStreamWhoseConsumersDecideWhatItKeepsIsNeverListed() throws QueryFault {
+        var replicas = new FakeReplicas(listing -> only(5));
+        for (String retention : List.of("interest", "workqueue")) {
+            ClusterFixture world = ClusterFixture.healthy();
+            world.stream("foo").retention = retention;
+
+            probe(
+                    new GapProbe(replicas),
+                    world.damaged("foo", "us_1", 1).snapshot(),
+                    Selection.withinBudgetAnd(List.of("APP/foo")));
+        }
+        assertThat(replicas.listings()).hasValue(0);
+    }
+
+    @Test
+    void matchingListingsSayNothingAboutAReplicaThatIsBehind() throws QueryFault {
+        ClusterSnapshot idle = observe(1, "", 90);
+        List<ServerName> behind = List.of(SERVERS.get(2));
+        StreamState stream = idle.streams().get(0).withComparison(new ComparedReplicas(List.of(), behind));
+
+        ClusterSnapshot probed = probe(
+                new GapProbe(new FakeReplicas(listing -> only(5))),
+                idle.with(idle.servers(), idle.meta(), List.of(stream)),
+                WITHIN_BUDGET);
+
+        assertThat(probed.streams().get(0).live().comparison())
+                .isEqualTo(new ComparedReplicas(List.of(), behind).withListedGaps());
+    }
+
+    private static ClusterSnapshot probe(GapProbe probe, ClusterSnapshot snapshot, Selection selection)
+            throws QueryFault {
+        return probe.probe(snapshot, selection, new JetStreamLimits(List.of(), snapshot));
     }
 
     private static SequenceSet only(long sequence) {
