@@ -9,12 +9,12 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.EmptyLeaderRisk;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UnsafeMove;
+import io.stretchc.render.plan.ManualScaleUp;
 import io.stretchc.render.plan.OwnerTasks;
 import io.stretchc.render.plan.PlanSummary;
 import io.stretchc.render.shell.ShellActions;
@@ -104,6 +104,17 @@ public final class ShellPlan {
         return "runbook-" + (id.isEmpty() ? "plan" : Plan.shortId(id)) + ".progress";
     }
 
+    private Optional<String> renderSafetyCopy(Step step) {
+        String risk = "the stream cannot be saved, and this step can empty it.";
+        String withoutCopy = plan.isFailover()
+                ? "say " + quoteMessage("Warning: " + risk)
+                : "fail " + quoteMessage(risk + " Create a new plan, and apply it.");
+        var scaleUp = new ManualScaleUp(plan, step);
+        return scaleUp.isUnsaved()
+                ? Optional.of(withoutCopy)
+                : scaleUp.findBackupCommand().map(backup -> backup + " || " + withoutCopy);
+    }
+
     private List<String> renderStep(Step step) {
         var actionLines = new ArrayList<String>();
         step.before().forEach(condition -> actionLines.addAll(renderPrecondition(step, condition)));
@@ -111,12 +122,7 @@ public final class ShellPlan {
         if (UnsafeMove.isWithheld(step)) {
             actionLines.add("fail " + quoteMessage(UnsafeMove.ONLY_BY_APPLY + " Create a new plan, and apply it."));
         } else {
-            EmptyLeaderRisk.findBackupCommand(step, plan.version())
-                    .ifPresent(
-                            backup -> actionLines.add(
-                                    backup + " || fail "
-                                            + quoteMessage(
-                                                    "the stream cannot be saved, and this step can empty it. Create a new plan, and apply it.")));
+            renderSafetyCopy(step).ifPresent(actionLines::add);
             actionLines.addAll(step.action().accept(new ShellActions(step)));
         }
 

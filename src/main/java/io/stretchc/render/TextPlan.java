@@ -5,10 +5,10 @@ import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.defects.Defects;
-import io.stretchc.recovery.steps.EmptyLeaderRisk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.UnsafeMove;
+import io.stretchc.render.plan.ManualScaleUp;
 import io.stretchc.render.plan.OwnerTasks;
 import io.stretchc.render.plan.PlanChange;
 import io.stretchc.render.plan.PlanChanges;
@@ -168,8 +168,9 @@ public record TextPlan(Screen screen, TextLines text) {
         UnaryOperator<Step> withholding = // A stored plan can have such commands.
                 UnsafeMove.withholdingCommands(view.plan().steps(), view.plan().version());
         for (StepGroup single : StepGroup.ofEachStep(view.plan())) {
-            Step step = EmptyLeaderRisk.withBackupCommand(
-                    withholding.apply(single.steps().get(0)), view.plan().version());
+            Step step = new ManualScaleUp(
+                            view.plan(), withholding.apply(single.steps().get(0)))
+                    .toShownStep();
             addTitle(single, view);
             Integer similarStep = firstNumberByKey.putIfAbsent(StepGroup.similarityKey(step), single.firstNumber());
             if (similarStep == null) {

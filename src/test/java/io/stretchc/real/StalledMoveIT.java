@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Connection;
 import io.nats.client.Message;
+import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,8 +146,9 @@ final class StalledMoveIT {
             client.connection().flush(Duration.ofSeconds(5));
             assertThat(cluster.applyLastPlan().code()).isNotZero();
 
-            cluster.api("STREAM.DELETE.ONE", "");
-            cluster.createStream("ONE", "num_replicas: 1, placement: { tags: ['unique:n2'] }");
+            cluster.restartAfter(
+                    "n1", () -> AtomicFile.delete(cluster.storeOf("n1").resolve("jetstream/APP/streams/ONE")));
+            await().until(() -> cluster.groupOf("ONE").path("leader").asText().equals("n1"));
             for (int message = 0; message < 3; message++) {
                 assertThat(cluster.publish("ONE", 10)).isTrue();
             }

@@ -38,6 +38,7 @@ import io.stretchc.recovery.run.resume.ChangedServers;
 import io.stretchc.recovery.run.resume.ObservedProgress;
 import io.stretchc.recovery.run.resume.ReplanningEngine;
 import io.stretchc.recovery.run.resume.SuccessorJournal;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +83,7 @@ final class ClusterApply implements ApplyTarget {
     private Plan lastPlan;
 
     private Duration approvalTime = Duration.ZERO;
+    private Duration serverClockLead = Duration.ZERO;
     private @Nullable ServerRuntime chosenDriver;
     private @Nullable Checked checked;
     private Optional<LocalCluster> changedLab = Optional.empty();
@@ -189,6 +191,7 @@ final class ClusterApply implements ApplyTarget {
         hosts.runPreflight(driver(), progress);
         checkCredentials(accounts, snapshot);
         checkMovesCanBeCancelled(decision, snapshot);
+        checkStreamsCanBeSaved(decision, snapshot);
         checked = new Checked(snapshot, decision, lostServers, resumesFromJournal);
         return Optional.empty();
     }
@@ -215,6 +218,23 @@ final class ClusterApply implements ApplyTarget {
         if (refusal.isPresent()) {
             throw ApplyFailure.refused(Reason.REQUIRED_SERVER_UNREACHABLE, "%s", refusal.get());
         }
+    }
+
+    private void checkStreamsCanBeSaved(Decision decision, ClusterSnapshot snapshot) throws ApplyFailure {
+        List<Step> pending = decision instanceof Decision.Replace replacement
+                ? replacement.successor().steps()
+                : plan.steps().stream()
+                        .filter(step -> !progress.isDone(step.id()))
+                        .toList();
+        Optional<String> refusal =
+                createSafetyBackups().findRefusal(pending, snapshot, options.moveMegabytes() * BYTES_PER_MEGABYTE);
+        if (refusal.isPresent()) {
+            throw ApplyFailure.refused(Reason.BACKUP_FAILED, "%s", refusal.get());
+        }
+    }
+
+    private SafetyBackups createSafetyBackups() {
+        return new SafetyBackups(console, options, plan, cluster, safetyCopies, serverClockLead);
     }
 
     /** A request that is under way when the first server is recorded must not look like a loss, so this begins early. */
@@ -285,6 +305,7 @@ final class ClusterApply implements ApplyTarget {
     private ClusterSnapshot lockAndObserve() throws ApplyFailure, QueryFault, CredentialsException {
         var splitBrain = new SplitBrainPreflight(
                 topology, options.connection().findCredentials(console, topology.topology()), console.clock());
+        Instant requested = console.clock().now();
         ClusterSnapshot snapshot = takesLock() ? cluster.look() : cluster.lookWithAccounts();
         if (!plan.needsRunningCluster() && snapshot.servers().isEmpty()) {
             return snapshot;
@@ -292,8 +313,11 @@ final class ClusterApply implements ApplyTarget {
         if (takesLock()) {
             cluster.lock();
             LOG.debug("Acquired the cluster lock");
+            requested = console.clock().now();
             snapshot = cluster.lookWithAccounts(); // the previous holder may have changed the cluster until now
         }
+        serverClockLead =
+                Duration.between(requested, snapshot.latestServerTime().orElse(requested));
         Optional<String> refusal = splitBrain.findRefusal(snapshot);
         if (refusal.isPresent()) {
             throw ApplyFailure.refused(Reason.SPLIT_BRAIN, "%s", refusal.get());
@@ -421,7 +445,7 @@ final class ClusterApply implements ApplyTarget {
                     Objects.requireNonNullElse(options.moves(), DEFAULT_MOVES),
                     options.moveMegabytes() * BYTES_PER_MEGABYTE,
                     Objects.requireNonNullElse(options.moves(), DEFAULT_RECOVERING_GROUPS),
-                    new SafetyBackups(console, options, plan, cluster, safetyCopies));
+                    createSafetyBackups());
             var engine = new ReplanningEngine(setup, progress, threads, replanner);
             if (checked().decision() instanceof Decision.Replace replacement) {
                 engine.continueWith(replacement.successor(), replacement.reason());

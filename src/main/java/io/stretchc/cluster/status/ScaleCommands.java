@@ -18,7 +18,7 @@ public record ScaleCommands(ServerVersion version, StreamState stream) {
     public static final int FAULT_TOLERANT_REPLICAS = 3;
 
     /** A shell comment that stands in place of the commands. */
-    private static final String ONLY_BY_APPLY =
+    public static final String ONLY_BY_APPLY =
             "# On this version, only stretchc apply can scale up a memory stream with one replica safely.";
 
     private static final int CONSUMERS_PER_PAGE = 256;

@@ -37,4 +37,7 @@ public interface SafetyCopies {
 
     /** Deletes the copy of a stream if the snapshot shows that all its replicas have kept the messages. */
     default void release(StreamId stream, ClusterSnapshot snapshot) {}
+
+    /** Releases the copies of all streams, including those of earlier runs and of streams that have been deleted. */
+    default void releaseAll(ClusterSnapshot snapshot) {}
 }

@@ -22,7 +22,7 @@ public final class EmptyLeaderRisk {
                                 version, replicas, action.configuredReplicas().orElse(0)));
     }
 
-    /** Returns the command that must succeed before somebody makes a step by hand, if that is such a scale-up. */
+    /** Returns the command that saves the stream before somebody makes a step by hand, if that is such a scale-up. */
     public static Optional<String> findBackupCommand(Step step, ServerVersion version) {
         StreamId stream = step.action().stream();
         if (stream == null
@@ -38,13 +38,9 @@ public final class EmptyLeaderRisk {
         return Optional.of(ScaleCommands.backUp(stream.name(), context));
     }
 
-    /** Returns a step as it is shown, with that command chained before its own. */
-    public static Step withBackupCommand(Step step, ServerVersion version) {
-        return findBackupCommand(step, version)
-                .map(backup -> step.withByHand(new ByHand(
-                        List.of(backup + " && " + step.command(NatsCommand.EDIT)),
-                        step.byHand().instructions())))
-                .orElse(step);
+    /** Returns such a scale-up as it is shown, with another command in place of its own. */
+    public static Step withCommand(Step step, String command) {
+        return step.withByHand(new ByHand(List.of(command), step.byHand().instructions()));
     }
 
     /** Returns the first such step of each stream in the snapshot, in the order of the steps. */

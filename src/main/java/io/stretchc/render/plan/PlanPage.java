@@ -8,7 +8,6 @@ import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.EmptyLeaderRisk;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.UnsafeMove;
@@ -185,8 +184,7 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
                 group.firstRound().stream().map(this::buildStep).toList(),
                 stepsWithCommands.stream()
                         .map(withholding)
-                        .map(step -> EmptyLeaderRisk.withBackupCommand(
-                                step, view.plan().version()))
+                        .map(step -> new ManualScaleUp(view.plan(), step).toShownStep())
                         .map(this::buildManualStep)
                         .toList(),
                 group.steps().size() - stepsWithCommands.size());

@@ -2,12 +2,21 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Connection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the options of {@code apply plan.yaml}. */
 final class OptionsFixture {
     private OptionsFixture() {}
 
     static ApplyOptions defaults() {
+        return create(/* noCopies= */ false, null);
+    }
+
+    static ApplyOptions withoutStoreBackups(String backupTo) {
+        return create(/* noCopies= */ true, backupTo);
+    }
+
+    private static ApplyOptions create(boolean noCopies, @Nullable String backupTo) {
         return new ApplyOptions(
                 "plan.yaml",
                 null,
@@ -16,11 +25,11 @@ final class OptionsFixture {
                 List.of(),
                 null,
                 false,
+                noCopies,
                 false,
-                false,
                 null,
                 null,
-                null,
+                backupTo,
                 false,
                 false,
                 false,

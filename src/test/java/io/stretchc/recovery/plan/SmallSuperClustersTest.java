@@ -49,6 +49,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -265,6 +266,22 @@ final class SmallSuperClustersTest {
                 .anyMatch(problem -> problem.kind() == ProblemKind.MOVE_UNPERSISTED);
         assertThat(SmallSuperCluster.plan(shape.topology(), unmarked, CHANGE))
                 .isInstanceOf(PlanResult.NothingToDo.class);
+    }
+
+    @Test
+    void aMarkerInAnAccountWithoutCredentialsNeedsNoPlan() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.10.27", 3, 3, 3);
+        ClusterSnapshot unmarked = shape.observe(List.of());
+        ClusterSnapshot marked = unmarked.with(
+                unmarked.servers(),
+                unmarked.meta(),
+                unmarked.streams().stream()
+                        .map(stream -> stream.name().equals("three-a") ? withMarker(stream) : stream)
+                        .toList());
+        PlanInput input =
+                SmallSuperCluster.input(shape.topology(), marked).withoutCredentialsFor(new TreeSet<>(List.of("APP")));
+
+        assertThat(Planner.plan(input, new Scenario.Home())).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     /** A later scaling, which records the original values, must keep the marker. */

@@ -463,8 +463,18 @@ public abstract class AbstractScenarioPlanner {
      * may replace an interrupted one, whose moves show by their {@link MoveMarker} or by a former peer.
      */
     private void awaitPersistenceOfClusterChanges() {
-        List<StreamAssessment> marked =
-                context.streams(this::endsWithMoveMarker).toList();
+        context.streams(stream -> !context.hasCredentialsFor(stream.id())
+                        && MoveMarker.isIn(stream.state().config().json())
+                        && endsWithMoveMarker(stream))
+                .forEach(stream -> findings.leaveToOwner(
+                        stream.id(),
+                        OwnerTask.State.MISPLACED,
+                        "Its move from another cluster may not be persisted. To wait for that and remove its marker,"
+                                + " create a new plan with the account's credentials.",
+                        List.of()));
+        List<StreamAssessment> marked = context.streams(
+                        stream -> context.hasCredentialsFor(stream.id()) && endsWithMoveMarker(stream))
+                .toList();
         boolean hasMoves = !marked.isEmpty()
                 || context.streams().stream()
                         .anyMatch(stream -> steps.projected().hasChangedCluster(stream) || isBetweenClusters(stream));
@@ -475,10 +485,7 @@ public abstract class AbstractScenarioPlanner {
                             "Until its next Raft snapshot of the meta group, a server that crashes deletes the replicas"
                                     + " that it has just received, also in an interrupted plan.");
         }
-        marked.stream()
-                .map(StreamAssessment::id)
-                .filter(context::hasCredentialsFor)
-                .forEach(steps.streams()::addMarkerRemoval);
+        marked.stream().map(StreamAssessment::id).forEach(steps.streams()::addMarkerRemoval);
     }
 
     /** A stream that the plan deletes, or leaves without a leader, cannot be updated. */

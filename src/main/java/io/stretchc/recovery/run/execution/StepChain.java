@@ -14,7 +14,6 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Executes one chain of a {@link ParallelGroup}: its steps run one after the other. */
@@ -78,17 +77,19 @@ public final class StepChain implements RunningChain {
             current.advance(snapshot, previous);
         }
         if (isDone()) {
-            findVerifiedStreams(snapshot)
-                    .forEach(stream -> session.setup.safetyCopies().release(stream, snapshot));
+            releaseSafetyCopies(snapshot);
         }
         return madeProgress;
     }
 
     /** The final verification also covers the streams of repairs, and of earlier runs. */
-    private Stream<StreamId> findVerifiedStreams(ClusterSnapshot snapshot) {
+    private void releaseSafetyCopies(ClusterSnapshot snapshot) {
         Action last = chain.steps().get(chain.steps().size() - 1).action();
-        return last.completionEvidence() == Action.CompletionEvidence.INVARIANTS
-                ? snapshot.streams().stream().map(StreamId::of)
-                : Stream.ofNullable(last.stream());
+        StreamId stream = last.stream();
+        if (last.completionEvidence() == Action.CompletionEvidence.INVARIANTS) {
+            session.setup.safetyCopies().releaseAll(snapshot);
+        } else if (stream != null) {
+            session.setup.safetyCopies().release(stream, snapshot);
+        }
     }
 }
