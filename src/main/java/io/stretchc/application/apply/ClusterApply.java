@@ -191,7 +191,9 @@ final class ClusterApply implements ApplyTarget {
         hosts.runPreflight(driver(), progress);
         checkCredentials(accounts, snapshot);
         checkMovesCanBeCancelled(decision, snapshot);
-        checkStreamsCanBeSaved(decision, snapshot);
+        if (options.backupTo() == null) { // Otherwise that backup may make the copies needless.
+            checkStreamsCanBeSaved(decision, snapshot);
+        }
         checked = new Checked(snapshot, decision, lostServers, resumesFromJournal);
         return Optional.empty();
     }
@@ -280,6 +282,9 @@ final class ClusterApply implements ApplyTarget {
     public void prepare() throws ApplyFailure, QueryFault, CredentialsException {
         if (!checked().resumesFromJournal()) {
             takeRequestedBackup(checked().snapshot());
+        }
+        if (options.backupTo() != null) {
+            checkStreamsCanBeSaved(checked().decision(), checked().snapshot());
         }
         changedLab = topology.localCluster()
                 .filter(lab -> PlanGoal.of(plan).changesTopology() || !hasAllServers(lab, topology));

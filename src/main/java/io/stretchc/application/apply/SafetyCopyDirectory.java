@@ -124,9 +124,13 @@ public final class SafetyCopyDirectory {
         if (stream != null) {
             return copy.isReplacedBy(stream) || copy.isIntactIn(snapshot) ? release(copy, stream) : Optional.empty();
         }
-        if (isDeleted(id, snapshot) && !Files.exists(directoryOf(id).resolve(NEEDED))) {
-            delete(id);
+        if (!isDeleted(id, snapshot) || Files.exists(directoryOf(id).resolve(NEEDED))) {
+            return Optional.empty();
         }
+        if (!savedInThisRun.contains(id)) {
+            return setAside(copy); // Its server may have been lost since.
+        }
+        delete(id);
         return Optional.empty();
     }
 

@@ -68,14 +68,15 @@ final class SafetyCopyDirectoryTest {
     }
 
     @Test
-    void theCopyOfAMissingStreamIsDeletedOnlyIfAllServersAnswer() throws IOException {
-        SafetyCopyDirectory later = saveInEarlierRun();
+    void theCopyOfAMissingStreamIsDeletedOnlyByItsRunAndIfAllServersAnswer() throws IOException {
+        SafetyCopyDirectory run = save();
 
-        later.release(ONE, ClusterFixture.healthy().killed("us_3").snapshot());
-        later.release(ONE, ClusterFixture.healthy().withoutJszReply("us_3").snapshot());
-        assertThat(later.backupOf(ONE)).exists();
-        later.release(ONE, ClusterFixture.healthy().snapshot());
+        run.release(ONE, ClusterFixture.healthy().killed("us_3").snapshot());
+        run.release(ONE, ClusterFixture.healthy().withoutJszReply("us_3").snapshot());
+        assertThat(run.backupOf(ONE)).exists();
+        run.release(ONE, ClusterFixture.healthy().snapshot());
         assertThat(root).isEmptyDirectory();
+        assertIsSetAside(saveInEarlierRun(), ClusterFixture.healthy().snapshot());
     }
 
     @Test
