@@ -12,6 +12,7 @@ import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -229,7 +230,7 @@ public final class GapProbe {
      * listing all replicas must have reached the present end of the stream. No sequence shows whether they have applied a
      * deletion, so the last listing gives them time.
      *
-     * @return empty if the server rejects a listing
+     * @return empty if the server rejects the first listing
      */
     public Optional<GapComparison> compare(ClusterSnapshot snapshot, StreamState stream) throws QueryFault {
         GapComparison begun = GapComparison.begin(snapshot, stream).orElseThrow();
@@ -239,7 +240,11 @@ public final class GapProbe {
             if (comparison.isPresent() && comparison.get().differs()) {
                 replicas.pause(stream, pause);
                 long end = Math.max(begun.lastSequence(), replicas.readLastSequence(stream));
-                comparison = replicas.list(stream, begun.servers(), end).map(comparison.get()::followedBy);
+                Map<ServerName, SequenceSet> again = replicas.list(stream, begun.servers(), end)
+                        .orElseThrow(() -> QueryFault.lost(Messages.format(
+                                "The replicas of stream `%s` seem to differ, and could not be listed again.",
+                                stream.name())));
+                comparison = Optional.of(comparison.get().followedBy(again));
             }
         }
         return comparison.map(GapComparison::compact);

@@ -1,6 +1,7 @@
 package io.stretchc.cluster.observe.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.probe.GapProbe.Selection;
@@ -34,6 +35,7 @@ final class GapProbeTest {
     private static final List<ServerName> SERVERS =
             List.of(new ServerName("emea_1"), new ServerName("us_1"), new ServerName("us_2"));
     private static final String BUCKET = ",\"max_msgs_per_subject\":1";
+    private static final SequenceSet REJECTED = SequenceSet.between(1, 10);
     private static final Selection WITHIN_BUDGET = Selection.withinBudgetAnd(List.of());
 
     /** The first two servers lack sequence 5. The function gives what the third lacks in each listing. */
@@ -56,11 +58,13 @@ final class GapProbeTest {
         @Override
         public Optional<Map<ServerName, SequenceSet>> list(StreamState stream, List<ServerName> servers, long last) {
             SequenceSet gaps = gapsOfThird.apply(listings.getAndIncrement());
-            return Optional.of(servers.stream()
-                    .collect(Collectors.toMap(
-                            server -> server,
-                            server -> SequenceSet.between(1, last)
-                                    .minus(server.equals(SERVERS.get(2)) ? gaps : only(5)))));
+            return gaps.equals(REJECTED)
+                    ? Optional.empty()
+                    : Optional.of(servers.stream()
+                            .collect(Collectors.toMap(
+                                    server -> server,
+                                    server -> SequenceSet.between(1, last)
+                                            .minus(server.equals(SERVERS.get(2)) ? gaps : only(5)))));
         }
 
         @Override
@@ -73,6 +77,15 @@ final class GapProbeTest {
                 probe(new GapProbe(new FakeReplicas(listing -> only(7))), observe(1, "", 90), WITHIN_BUDGET);
 
         assertThat(findDamage(probed).orElseThrow().damaged()).containsExactly(SERVERS.get(2));
+    }
+
+    @Test
+    void aDifferenceThatCannotBeListedAgainIsUnknown() {
+        ClusterSnapshot observed = observe(1, "", 90);
+        var probe = new GapProbe(new FakeReplicas(listing -> listing == 0 ? only(7) : REJECTED));
+
+        assertThatThrownBy(() -> probe.compare(observed, observed.streams().get(0)))
+                .isInstanceOf(QueryFault.class);
     }
 
     @Test
