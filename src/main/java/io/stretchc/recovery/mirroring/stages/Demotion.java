@@ -417,7 +417,7 @@ final class Demotion {
                 throw ApplyFailure.refused(
                         ApplyFailure.Reason.REPLICA_DAMAGED,
                         """
-                        stream `%s` was not replaced with a mirror: its leader in site `%s` lacks messages
+                        stream `%s` was not replaced with a mirror: its leader in site `%s` differs from other replicas
 
                         Repair that replica with %s, and apply that plan. Then run this command again.""",
                         id,

@@ -109,7 +109,8 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
             case BEHIND -> Messages.format("the mirror of `%s` is behind its origin", stream);
             case REPLICAS_NOT_COMPARED ->
                 Messages.format("the replicas of `%s` in site `%s` could not be compared", stream, detail);
-            case LEADER_DAMAGED -> Messages.format("the leader of `%s` in site `%s` lacks messages", stream, detail);
+            case LEADER_DAMAGED ->
+                Messages.format("the leader of `%s` in site `%s` differs from other replicas", stream, detail);
             case FOLLOWER_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);
             case RECREATED ->
                 Messages.format(
