@@ -47,6 +47,11 @@ public record TextPlan(Screen screen, TextLines text) {
         FULL
     }
 
+    private enum Role {
+        WHOLE_PLAN,
+        STAGE
+    }
+
     /** Renders the plan with all details of its steps, for a file. */
     public static String render(PlanView view) {
         return render(view, Screen.FILE);
@@ -59,7 +64,12 @@ public record TextPlan(Screen screen, TextLines text) {
 
     /** Renders the plan with this much of its steps. */
     public static String render(PlanView view, Screen screen, StepDetail detail) {
-        return new TextPlan(screen, new TextLines()).renderPlan(view, detail);
+        return new TextPlan(screen, new TextLines()).renderPlan(view, detail, Role.WHOLE_PLAN);
+    }
+
+    /** Renders the plan of a stage, without what the whole plan states. */
+    public static String renderStage(Plan plan, Screen screen, StepDetail detail) {
+        return new TextPlan(screen, new TextLines()).renderPlan(new PlanView(plan, "", ""), detail, Role.STAGE);
     }
 
     /** Renders the plan with one line for each group of similar steps. */
@@ -67,13 +77,13 @@ public record TextPlan(Screen screen, TextLines text) {
         return render(view, screen, StepDetail.GROUPS);
     }
 
-    private String renderPlan(PlanView view, StepDetail detail) {
+    private String renderPlan(PlanView view, StepDetail detail, Role role) {
         Plan plan = view.plan();
         if (plan.isEmpty()) {
             addParagraph("", "", PlanDescriptions.describeEmptyPlan(plan));
         } else {
             int maxRows = detail == StepDetail.FULL ? Integer.MAX_VALUE : PlanSummary.MAX_TEXT_ROWS;
-            addHeader(view);
+            addHeader(view, role);
             addChanges(plan, maxRows);
             text.add("\n" + new TextPlanLosses(plan, screen, maxRows).render());
             text.add(
@@ -90,7 +100,7 @@ public record TextPlan(Screen screen, TextLines text) {
         return screen.wrapLines(text.toString());
     }
 
-    private void addHeader(PlanView view) {
+    private void addHeader(PlanView view, Role role) {
         Plan plan = view.plan();
         text.add(PlanSummary.headline(plan) + "\n\n");
         TextTable table = screen.newTable()
@@ -100,11 +110,16 @@ public record TextPlan(Screen screen, TextLines text) {
         if (!technique.isEmpty()) {
             table.addRow("Technique:", technique);
         }
-        table.addRow("Plan ID:", screen.isTerminal() ? Plan.shortId(view.id()) : view.id());
+        if (role == Role.WHOLE_PLAN) {
+            table.addRow("Plan ID:", screen.isTerminal() ? Plan.shortId(view.id()) : view.id());
+        }
         if (view.states() != null) {
             table.addRow("Progress:", RunProgress.describe(plan.steps(), view));
         }
         text.add(table.render(INDENT));
+        if (role == Role.WHOLE_PLAN) {
+            plan.findLeftOut().ifPresent(leftOut -> addParagraph(plan.withAccountNames(leftOut.describe())));
+        }
     }
 
     private void addChanges(Plan plan, int maxRows) {

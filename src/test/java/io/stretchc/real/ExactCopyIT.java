@@ -14,9 +14,9 @@ import io.stretchc.lab.nats.CheckedConnections;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.TlsFiles;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -128,7 +128,7 @@ final class ExactCopyIT {
 
         private void switchOver(String from, String to) throws IOException {
             sites.edit("primary: " + from, "primary: " + to);
-            apply(plan(MirroredPlan.Operation.SWITCHOVER));
+            apply(plan(StagedPlan.Operation.SWITCHOVER));
             check("the switchover to " + to);
         }
 
@@ -141,13 +141,13 @@ final class ExactCopyIT {
             work(SOME_CALLS);
             sites.loseEast();
             applications.recordLossOfPrimary(checkpointAt);
-            apply(plan(MirroredPlan.Operation.FAILOVER, "--lost", EAST), "--attest-lost", EAST, "--reason", "stopped");
+            apply(plan(StagedPlan.Operation.FAILOVER, "--lost", EAST), "--attest-lost", EAST, "--reason", "stopped");
             check("the failover");
         }
 
         private void failBack() throws IOException {
             sites.bringBackEast();
-            apply(plan(MirroredPlan.Operation.FAILBACK));
+            apply(plan(StagedPlan.Operation.FAILBACK));
             check("the failback");
         }
 
@@ -162,12 +162,11 @@ final class ExactCopyIT {
             return sites.file(Operator.TOPOLOGY).toString();
         }
 
-        private Path plan(MirroredPlan.Operation expected, String... options) throws IOException {
+        private Path plan(StagedPlan.Operation expected, String... options) throws IOException {
             Path file = Files.createTempDirectory(sites.file(""), "plan").resolve(Operator.PLAN);
             succeed(Lists.concat(List.of("plan", topology(), "-o", file.toString()), List.of(options)));
             try (InputStream in = Files.newInputStream(file)) {
-                assertThat(MirroredPlanCodec.read(in, 1 << 24).plan().operation())
-                        .isEqualTo(expected);
+                assertThat(StagedPlanCodec.read(in, 1 << 24).plan().operation()).isEqualTo(expected);
             }
             return file;
         }

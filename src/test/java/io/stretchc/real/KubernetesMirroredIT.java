@@ -9,9 +9,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.real.KubernetesCluster.Network;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.MirroredPlan.Operation;
-import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.StagedPlan.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ final class KubernetesMirroredIT extends OnKubernetes implements MirroredSequenc
         return cluster.run(List.of("curl", "--silent", "--noproxy", "*", url), "");
     }
 
-    private static List<String> changedSites(MirroredPlan plan) {
+    private static List<String> changedSites(StagedPlan plan) {
         return plan.stages().stream()
                 .filter(stage -> stage.kind() == Stage.Kind.CHANGE_SITE)
                 .map(stage -> stage.site().text())

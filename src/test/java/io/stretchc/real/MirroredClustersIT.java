@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.cli.Main;
-import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ final class MirroredClustersIT {
                 sequence.startApplications();
 
                 sites.edit("max_age: 24h", "max_age: 48h");
-                sequence.planAndApply(MirroredPlan.Operation.CHANGE);
+                sequence.planAndApply(StagedPlan.Operation.CHANGE);
                 StreamConfiguration mirror = west.connection()
                         .jetStreamManagement()
                         .getStreamInfo("ORDERS")
@@ -68,23 +68,22 @@ final class MirroredClustersIT {
                 assertThat(mirror.getMaxAge()).hasHours(48);
 
                 sites.edit("primary: east", "primary: west");
-                sequence.plan(MirroredPlan.Operation.SWITCHOVER);
+                sequence.plan(StagedPlan.Operation.SWITCHOVER);
                 killApplyAfter("Park the streams", sites);
                 sites.apply();
                 sequence.awaitWritesIn(WEST);
                 assertThat(readInvoice(west)).isEqualTo(INVOICE);
 
                 sites.edit("primary: west", "primary: east");
-                sequence.plan(MirroredPlan.Operation.SWITCHOVER);
+                sequence.plan(StagedPlan.Operation.SWITCHOVER);
                 killApplyAfter("Promote the mirrors", sites);
                 Files.delete(sites.file(Operator.PLAN));
                 Files.delete(sites.file(Operator.PLAN + ".journal.jsonl"));
-                sequence.planAndApply(MirroredPlan.Operation.SWITCHOVER);
+                sequence.planAndApply(StagedPlan.Operation.SWITCHOVER);
                 sequence.awaitWritesIn(EAST);
                 assertThat(readInvoice(east)).isEqualTo(INVOICE);
                 sequence.assertEastHasEveryAcknowledgedMessage();
-                assertThat(sequence.plan(MirroredPlan.Operation.CHANGE).stages())
-                        .isEmpty();
+                assertThat(sequence.plan(StagedPlan.Operation.CHANGE).stages()).isEmpty();
             }
         }
     }
@@ -96,7 +95,7 @@ final class MirroredClustersIT {
             sequence.deploy();
             sequence.startApplications();
             sites.edit("primary: east", "primary: west");
-            sequence.plan(MirroredPlan.Operation.SWITCHOVER);
+            sequence.plan(StagedPlan.Operation.SWITCHOVER);
 
             Process apply = applyUntil("Promote the mirrors", sites);
             Path crashing = sites.file("out/SHOP/east/servers/east_3.conf");

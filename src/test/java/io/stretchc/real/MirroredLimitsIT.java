@@ -15,7 +15,7 @@ import io.nats.client.api.StreamConfiguration;
 import io.nats.client.api.StreamInfo;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.recovery.mirroring.MirroredPlan.Operation;
+import io.stretchc.recovery.stages.StagedPlan.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.StreamOutlook;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.StreamOutlook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ final class MirroredSequence implements AutoCloseable {
     }
 
     void deploy() throws IOException {
-        planAndApply(MirroredPlan.Operation.CHANGE);
+        planAndApply(StagedPlan.Operation.CHANGE);
     }
 
     void startApplications() throws IOException {
@@ -117,7 +117,7 @@ final class MirroredSequence implements AutoCloseable {
 
     private void switchOver(String from, String to) throws IOException {
         operator.edit("primary: " + from, "primary: " + to);
-        planAndApply(MirroredPlan.Operation.SWITCHOVER);
+        planAndApply(StagedPlan.Operation.SWITCHOVER);
         awaitWritesIn(to);
     }
 
@@ -129,23 +129,23 @@ final class MirroredSequence implements AutoCloseable {
         awaitWritesIn(EAST);
         environment.loseEast();
 
-        MirroredPlan plan = plan(MirroredPlan.Operation.FAILOVER, "--lost", EAST);
+        StagedPlan plan = plan(StagedPlan.Operation.FAILOVER, "--lost", EAST);
         assertThat(plan.outlooks()).anyMatch(outlook -> outlook.outcome() == StreamOutlook.Outcome.CUT);
         operator.apply("--attest-lost", EAST, "--reason", "the test has stopped it");
         assertThat(isDuplicateIn(WEST, "before-failover"))
                 .as("deduplication after a failover")
                 .isTrue();
         awaitWritesIn(WEST);
-        assertThat(plan(MirroredPlan.Operation.CHANGE, "--lost", EAST).stages()).isEmpty();
+        assertThat(plan(StagedPlan.Operation.CHANGE, "--lost", EAST).stages()).isEmpty();
     }
 
     void failBack() throws Exception {
         long failedOverAt = System.currentTimeMillis();
         environment.bringBackEast();
-        CommandRun failback = planAndApply(MirroredPlan.Operation.FAILBACK);
+        CommandRun failback = planAndApply(StagedPlan.Operation.FAILBACK);
         assertThat(failback.err()).contains("ORDERS_TAIL_", "$JS.API.STREAM.UPDATE.ORDERS");
         awaitWritesIn(EAST);
-        assertThat(plan(MirroredPlan.Operation.CHANGE).stages()).isEmpty();
+        assertThat(plan(StagedPlan.Operation.CHANGE).stages()).isEmpty();
 
         List<Ack> acks = readAcks();
         Stored stored = readStored();
@@ -186,18 +186,18 @@ final class MirroredSequence implements AutoCloseable {
 
     /** Creates a plan at the first attempt, and checks what it is for. */
     @CanIgnoreReturnValue
-    MirroredPlan plan(MirroredPlan.Operation expected, String... options) throws IOException {
+    StagedPlan plan(StagedPlan.Operation expected, String... options) throws IOException {
         CommandRun run = operator.tryPlan(options);
         assertThat(run.code()).as("%s", run).isZero();
         try (InputStream in = Files.newInputStream(operator.file(Operator.PLAN))) {
-            MirroredPlan plan = MirroredPlanCodec.read(in, 1 << 24).plan();
+            StagedPlan plan = StagedPlanCodec.read(in, 1 << 24).plan();
             assertThat(plan.operation()).as("%s", run).isEqualTo(expected);
             return plan;
         }
     }
 
     @CanIgnoreReturnValue
-    CommandRun planAndApply(MirroredPlan.Operation expected, String... options) throws IOException {
+    CommandRun planAndApply(StagedPlan.Operation expected, String... options) throws IOException {
         assertThat(plan(expected, options).stages()).isNotEmpty();
         return operator.apply();
     }

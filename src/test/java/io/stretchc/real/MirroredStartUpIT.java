@@ -17,7 +17,7 @@ import io.nats.client.api.ObjectStoreConfiguration;
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cli.Main;
-import io.stretchc.recovery.mirroring.MirroredPlan.Operation;
+import io.stretchc.recovery.stages.StagedPlan.Operation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Options;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
 import java.io.InputStream;
@@ -125,7 +125,7 @@ final class PlainMirroredSites implements AutoCloseable {
     List<String> planWarnings(String... options) throws IOException {
         requireSuccess(tryPlan(options));
         try (InputStream in = Files.newInputStream(planFile())) {
-            return MirroredPlanCodec.read(in, 1 << 24).plan().warnings();
+            return StagedPlanCodec.read(in, 1 << 24).plan().warnings();
         }
     }
 

@@ -11,10 +11,10 @@ import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.MirroredPlan.Operation;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.StagedPlan.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -139,7 +139,7 @@ final class SshMirroredIT extends OnSystemdHosts {
         operator.apply();
     }
 
-    private static List<String> findChangedSites(MirroredPlan plan) {
+    private static List<String> findChangedSites(StagedPlan plan) {
         return plan.stages().stream()
                 .filter(stage -> stage.kind() == Stage.Kind.CHANGE_SITE)
                 .map(stage -> stage.site().text())

@@ -4,6 +4,8 @@ import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.Stage;
+import org.jspecify.annotations.Nullable;
 
 /** A plan as {@link ApplyRun} sees it, whether it is for one cluster or for mirrored ones. */
 public interface ApplicablePlan {
@@ -22,9 +24,22 @@ public interface ApplicablePlan {
     /**
      * A plan for one cluster.
      *
-     * @param isStage whether it belongs to a plan for mirrored clusters, whose run says what comes next
+     * @param stage the stage that it is the plan of, after which the run of the whole plan says what comes next; null if none
      */
-    record OfCluster(Plan plan, String id, TopologyComparison comparison, boolean isStage) implements ApplicablePlan {
+    record OfCluster(
+            Plan plan,
+            String id,
+            TopologyComparison comparison,
+            @Nullable Stage stage) implements ApplicablePlan {
+        /** Returns whether it belongs to a plan for mirrored clusters. */
+        boolean isOfSite() {
+            return stage != null && stage.siteView() != null;
+        }
+
+        boolean isForecast() {
+            return stage != null && stage.isForecast();
+        }
+
         @Override
         public boolean isEmpty() {
             return plan.isEmpty();

@@ -5,8 +5,10 @@ import io.stretchc.application.session.Console;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.run.Consent;
+import io.stretchc.recovery.stages.Stage;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,37 +59,34 @@ public record ApplyOptions(
         long moveMegabytes,
         boolean isPlanShown,
         Connection connection) {
-    /** Returns the options for the plan of one mirrored site, which the approval of the whole plan covers. */
-    public ApplyOptions forSitePlan(
-            SiteName site,
-            String topologyFile,
-            String planId,
-            String journalFile,
-            Consent consent,
-            List<SiteName> sitesToAttest) {
+    /** Returns the options for the plan of a stage, which the approval of the whole plan covers. */
+    ApplyOptions forStage(ApplicablePlan.OfCluster steps, String topologyFile, String journalFile, Consent consent) {
+        Stage stage = Objects.requireNonNull(steps.stage());
+        boolean hasPauseStep =
+                steps.plan().steps().stream().anyMatch(step -> step.id().text().equals(pauseAfter));
         return new ApplyOptions(
                 file,
                 topologyFile,
-                planId,
+                steps.id(),
                 /* yes= */ false,
-                sitesToAttest,
+                steps.plan().sitesToAttest(),
                 consent.attested().values().stream().findFirst().orElse(null),
                 copiesMade,
                 noCopies,
                 storesEmpty,
                 copies,
                 backups,
-                /* backupTo= */ null,
+                stage.isForecast() ? null : backupTo,
                 dryRun,
                 exact,
                 noLock,
-                /* pauseAfter= */ null,
+                hasPauseStep && !steps.isOfSite() ? pauseAfter : null,
                 journalFile,
                 out,
                 moves,
                 moveMegabytes,
                 /* isPlanShown= */ true,
-                connection.forSite(site));
+                steps.isOfSite() ? connection.forSite(stage.site()) : connection);
     }
 
     /** Returns whether the operator can be asked: there is a terminal, and standard input is not the plan. */

@@ -49,6 +49,9 @@ public final class ApplyRun {
     private final RunIdentity identity;
     private final CountDownLatch ended = new CountDownLatch(1);
 
+    private StartListener listener = StartListener.NONE;
+    private boolean isPaused;
+
     /** What a run gives to its {@link ApplyTarget}. */
     public record Context(Console console, ApplyOptions options, JournalFile journal, ClusterLock.Holder lockHolder) {}
 
@@ -65,6 +68,24 @@ public final class ApplyRun {
         FollowUp NONE = topologyFile -> ExitCode.OK;
 
         ExitCode check(Path topologyFile) throws QueryFault;
+    }
+
+    /** Is told when a run has passed its checks, before its first step. */
+    @FunctionalInterface
+    public interface StartListener {
+        StartListener NONE = () -> {};
+
+        void onStart() throws RecorderFault;
+    }
+
+    /** Returns whether the run has stopped because the operator asked for a pause. */
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    ExitCode run(StartListener onStart, FollowUp followUp) throws QueryFault, CredentialsException, RecorderFault {
+        listener = onStart;
+        return run(followUp);
     }
 
     public ExitCode run(FollowUp followUp) throws QueryFault, CredentialsException, RecorderFault {
@@ -150,6 +171,7 @@ public final class ApplyRun {
 
     private ExitCode execute(ApplyTarget target, JournalFile journal, Consent consent)
             throws ApplyFailure, RecorderFault {
+        listener.onStart();
         journalRunStart(target, journal, consent);
         target.printStart();
         String pauseAfter = options.pauseAfter();
@@ -225,8 +247,11 @@ public final class ApplyRun {
         if (end instanceof Engine.End.Paused paused) {
             journal.write(new Entry.Stopped(
                     console.clock().now(), paused.after(), "paused, as requested", ExitCode.STOPPED.number()));
-            console.say("Apply paused after step " + Messages.quote(paused.after())
-                    + ". To resume, run this command without `--pause-after`.");
+            isPaused = true;
+            if (!(plan instanceof ApplicablePlan.OfCluster steps) || steps.stage() == null) {
+                console.say("Apply paused after step " + Messages.quote(paused.after())
+                        + ". To resume, run this command without `--pause-after`.");
+            }
             return ExitCode.STOPPED;
         }
         List<String> violations = ((Engine.End.Finished) end).broken();

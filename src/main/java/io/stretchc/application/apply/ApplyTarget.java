@@ -34,7 +34,7 @@ public interface ApplyTarget extends AutoCloseable {
      *
      * @return why nothing is left to do; empty if something is
      */
-    Optional<String> check() throws ApplyFailure, QueryFault, CredentialsException;
+    Optional<String> check() throws ApplyFailure, QueryFault, CredentialsException, RecorderFault;
 
     void printDryRun() throws ApplyFailure, QueryFault, RecorderFault;
 

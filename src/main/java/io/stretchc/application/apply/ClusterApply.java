@@ -68,6 +68,8 @@ final class ClusterApply implements ApplyTarget {
     private final Plan approved;
     private final String planId;
     private final boolean isStage;
+    private final boolean isOfSite;
+    private final boolean isForecast;
     private final ApplyBackups backups;
     private final TopologyComparison comparison;
     private final PlanTopology source;
@@ -102,7 +104,9 @@ final class ClusterApply implements ApplyTarget {
         this.progress = journal.progress;
         this.comparison = saved.comparison();
         this.planId = saved.id();
-        this.isStage = saved.isStage();
+        this.isStage = saved.stage() != null;
+        this.isOfSite = saved.isOfSite();
+        this.isForecast = saved.isForecast();
         this.approved = options.exact() ? saved.plan().withLimits(ApprovalLimits.EXACT) : saved.plan();
         this.backups = new ApplyBackups(saved.plan(), options.backups());
         this.plan = SuccessorJournal.findCurrentPlan(approved, progress);
@@ -201,14 +205,14 @@ final class ClusterApply implements ApplyTarget {
     /** A failover or a promotion must not wait for one stream. Its verification reports the loss. */
     private void refuseIfEmptied(ClusterSnapshot snapshot) throws ApplyFailure {
         Optional<String> refusal = safetyCopies.findRefusal(snapshot);
-        if (refusal.isPresent() && !isStage && !PlanGoal.of(plan).isFailover()) {
+        if (refusal.isPresent() && !isOfSite && !PlanGoal.of(plan).isFailover()) {
             throw ApplyFailure.refused(Reason.REQUIRED_REPLICA_LOST, "%s", refusal.get());
         }
     }
 
-    /** A stage can be part of a promotion, which must not wait for one stream. */
+    /** The plan of a site can be part of a promotion, which must not wait for one stream. */
     private void checkMovesCanBeCancelled(Decision decision, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
-        if (isStage) {
+        if (isOfSite) {
             return;
         }
         var preflight = new MovePreflight(cluster, snapshot);
@@ -341,20 +345,20 @@ final class ClusterApply implements ApplyTarget {
         }
         boolean resumesFromJournal = mayHaveChangedCluster();
         PlanInput input = replanner.inputFor(snapshot);
-        var selection = new PlanSelection(
-                comparison,
-                plan,
-                topology,
-                input,
-                new StalePlanRefusal(plan, snapshot, options.commandArguments(source.file())));
+        PlanSelection selection = selectionFor(input);
         var forecast = new MessageForecast(
                 input, LiveStreamContents.provider(replanner.cluster().accounts()));
         selection.checkStreams(progress, forecast);
+        if (isForecast && !resumesFromJournal) {
+            return selection.planAfterEarlierStages();
+        }
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(replanner, snapshot);
         }
         LOG.debug("Resumes from the journal: {}; reconstructed entries: {}", resumesFromJournal, reconstructed.size());
-        selection.checkConfigurations(progress, Progress.of(reconstructed));
+        if (!isForecast) { // Earlier stages may have configured its servers.
+            selection.checkConfigurations(progress, Progress.of(reconstructed));
+        }
         if (resumesFromJournal) {
             selection.checkResumedRun(progress);
             return new Decision.Apply();
@@ -367,6 +371,26 @@ final class ClusterApply implements ApplyTarget {
         selection.checkResumedRun(progress);
         console.say("This plan is partly applied, but its journal is missing. Resuming from the state of the cluster.");
         return new Decision.Apply();
+    }
+
+    private PlanSelection selectionFor(PlanInput input) {
+        var refusal = new StalePlanRefusal(plan, input.snapshot(), options.commandArguments(source.file()));
+        return new PlanSelection(comparison, plan, topology, input, refusal);
+    }
+
+    /**
+     * Refuses a later stage before the first one runs, for what these do not change: its compiled files, its credentials, and
+     * the old values of the configurations and settings that it replaces.
+     */
+    void checkAhead() throws ApplyFailure, QueryFault, CredentialsException {
+        new DriverFactory(console, options, plan, planId, topology, progress)
+                .checkCompiledFilesAreCurrent(source.file().toString());
+        new AccountCredentials(cluster, requiredAccounts()).requirePresent("");
+        if (PlanGoal.of(plan).changesTopology()) {
+            PlanSelection selection = selectionFor(replanner().inputFor(cluster.look()));
+            selection.checkConfigurations(progress, progress);
+            selection.checkSettings();
+        }
     }
 
     private void takeRequestedBackup(ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
@@ -497,7 +521,9 @@ final class ClusterApply implements ApplyTarget {
 
     @Override
     public String explain(ApplyFailure failure) {
-        String message = new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
+        String message = isStage && !isOfSite
+                ? failure.getMessage()
+                : new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
         return ChangedServers.of(lastPlan, progress)
                 .map(servers -> servers.describe(tryToObserve()) + describeRollbackAdvice(servers))
                 .filter(text -> !text.isEmpty())
@@ -515,7 +541,7 @@ final class ClusterApply implements ApplyTarget {
 
     /** A mirrored site is rolled back with the whole plan, which has other arguments. */
     private String describeRollbackAdvice(ChangedServers servers) {
-        if (!servers.isHalfApplied() || isStage || options.file().equals("-")) {
+        if (!servers.isHalfApplied() || isOfSite || options.file().equals("-")) {
             return "";
         }
         RollbackAdvice back = RollbackAdvice.of(servers, JournalFile.topologyCopyPath(options.file()));

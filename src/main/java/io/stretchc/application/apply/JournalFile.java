@@ -55,6 +55,11 @@ public final class JournalFile implements AutoCloseable {
         this.lastLine = before.last();
     }
 
+    /** Returns the journal of a plan that has not begun, to which nothing can be written. */
+    static JournalFile empty(String name) {
+        return new JournalFile(name, null, EMPTY_JOURNAL);
+    }
+
     /** Returns where a copy of the topology is kept while the plan is being applied. */
     public static Path topologyCopyPath(String plan) {
         return Path.of(plan + ".topology.yaml");
@@ -69,14 +74,19 @@ public final class JournalFile implements AutoCloseable {
 
     /** Reads the state of each step from a journal. An unusable journal ends the command. */
     public static SortedMap<StepId, StepState> readStepStates(String name, PlanCodec.Reading.Good plan) {
+        Progress progress = readProgress(name, plan.id());
+        var states = new TreeMap<StepId, StepState>();
+        plan.plan().steps().forEach(s -> states.put(s.id(), progress.stateInApprovedPlan(s.id())));
+        return states;
+    }
+
+    /** Reads the journal of the plan with this id. An unusable journal ends the command. */
+    public static Progress readProgress(String name, String planId) {
         String problem;
         try {
             JournalCodec.Reading reading = read(InputFile.path(name));
-            if (reading instanceof JournalCodec.Reading.Good journal && belongsTo(journal, plan.id())) {
-                Progress progress = Progress.of(journal.entries());
-                var states = new TreeMap<StepId, StepState>();
-                plan.plan().steps().forEach(s -> states.put(s.id(), progress.stateInApprovedPlan(s.id())));
-                return states;
+            if (reading instanceof JournalCodec.Reading.Good journal && belongsTo(journal, planId)) {
+                return Progress.of(journal.entries());
             }
             problem = reading instanceof JournalCodec.Reading.Bad bad
                     ? "is invalid\n\n" + bad.reason()

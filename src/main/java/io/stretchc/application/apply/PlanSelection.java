@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -23,6 +24,7 @@ import io.stretchc.recovery.run.approval.Risks;
 import io.stretchc.recovery.run.resume.ReplanningEngine;
 import io.stretchc.recovery.run.resume.SuccessorPlanner;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
@@ -54,6 +56,41 @@ record PlanSelection(
         }
         Risks effects = Risks.ofMessageEffects(forecast.findEffects(plan, pending));
         refuseIfChanged(approval.findExcesses(effects, pending, input.snapshot()));
+    }
+
+    /** Refuses if a stream setting that the plan edits has neither its old value nor the new one. */
+    void checkSettings() throws ApplyFailure {
+        List<Step> edits = plan.steps().stream()
+                .filter(step -> !step.action().settingChanges().isEmpty() && step.risk() != Risk.IRREVERSIBLE)
+                .toList();
+        List<String> changes = approval().findChangedTargets(edits, input.snapshot());
+        if (!changes.isEmpty()) {
+            throw ApplyFailure.stale(Reason.STREAM_SETTINGS_CHANGED, changes);
+        }
+    }
+
+    /**
+     * Plans the steps of a stage that was planned from a forecast. Its own steps never run, since their conditions name
+     * processes and times that nobody has seen.
+     */
+    Decision planAfterEarlierStages() throws ApplyFailure {
+        PlanResult replanned = planAgain();
+        if (replanned instanceof PlanResult.Refused refused) {
+            throw refusal.ofRefusals(refused.reasons());
+        }
+        List<String> differences = replanned instanceof PlanResult.Planned planned
+                ? describe(PlanDifferences.find(plan, planned.plan(), input.snapshot()))
+                : List.of();
+        if (ApprovalLimits.areExact(plan) && !differences.isEmpty()) {
+            throw refusal.ofDifferences(differences);
+        }
+        SuccessorPlanner.Result result =
+                new SuccessorPlanner(plan, topology.topology()).plan(plan, new Progress(), input);
+        if (result instanceof SuccessorPlanner.Result.Found found) {
+            return new Decision.Replace(found.plan(), "the earlier stages are done");
+        }
+        throw refusal.ofDifferences(
+                result instanceof SuccessorPlanner.Result.BeyondApproval beyond ? beyond.excesses() : differences);
     }
 
     /**

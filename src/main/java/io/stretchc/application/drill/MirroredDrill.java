@@ -9,7 +9,7 @@ import io.stretchc.drill.report.MirroredOperation;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,7 +96,7 @@ final class MirroredDrill {
     private void switchOver(SiteName site) throws DrillException {
         session.progress().begin(DrillPhase.SWITCH_OVER, "site " + site);
         session.mark(Milestone.Kind.CHANGE_STARTED);
-        new MirroredDrillPlan(session, MirroredPlan.Operation.SWITCHOVER).planAndApply();
+        new MirroredDrillPlan(session, StagedPlan.Operation.SWITCHOVER).planAndApply();
         session.mark(Milestone.Kind.APPLIED);
     }
 
@@ -117,7 +117,7 @@ final class MirroredDrill {
         contents.ifPresent(checked -> checked.applications().recordLossOfPrimary(checkpointAt));
 
         session.beginInTarget(DrillPhase.FAIL_OVER);
-        new MirroredDrillPlan(session, MirroredPlan.Operation.FAILOVER).planAndApply("--lost", primary.text());
+        new MirroredDrillPlan(session, StagedPlan.Operation.FAILOVER).planAndApply("--lost", primary.text());
         session.mark(Milestone.Kind.APPLIED);
     }
 
@@ -126,7 +126,7 @@ final class MirroredDrill {
         session.runLabCommand("restore link", "heal");
         session.runLabCommand("start", "start", primary.text());
         session.mark(Milestone.Kind.STARTED_MANUALLY);
-        new MirroredDrillPlan(session, MirroredPlan.Operation.FAILBACK).planAndApply();
+        new MirroredDrillPlan(session, StagedPlan.Operation.FAILBACK).planAndApply();
         session.mark(Milestone.Kind.FAILBACK_APPLIED);
     }
 

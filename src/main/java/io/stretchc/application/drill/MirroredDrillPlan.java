@@ -4,9 +4,9 @@ import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.journal.Entry;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.StepId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param operation what the plan must be for
  */
-record MirroredDrillPlan(DrillSession session, MirroredPlan.Operation operation) {
+record MirroredDrillPlan(DrillSession session, StagedPlan.Operation operation) {
 
     /** Runs {@code plan} with these options, and {@code apply} with the approval and attestation of an operator. */
     void planAndApply(String... planOptions) throws DrillException {
@@ -31,7 +31,7 @@ record MirroredDrillPlan(DrillSession session, MirroredPlan.Operation operation)
         var command = new ArrayList<>(session.commandLine(List.of("plan"), planOptions));
         command.addAll(List.of("-o", file.toString()));
         session.shell().runOrFail("plan " + name(), command);
-        MirroredPlanCodec.Saved saved = read(file);
+        StagedPlanCodec.Saved saved = read(file);
         if (saved.plan().operation() != operation) {
             throw new DrillException("The plan " + Messages.quote(file) + " is not for a " + name() + ": "
                     + saved.plan().title() + ".");
@@ -47,15 +47,15 @@ record MirroredDrillPlan(DrillSession session, MirroredPlan.Operation operation)
         return operation.name().toLowerCase(Locale.ROOT);
     }
 
-    private static MirroredPlanCodec.Saved read(Path file) throws DrillException {
+    private static StagedPlanCodec.Saved read(Path file) throws DrillException {
         try (InputStream in = Files.newInputStream(file)) {
-            return MirroredPlanCodec.read(in, DrillApply.MAX_PLAN_BYTES);
+            return StagedPlanCodec.read(in, DrillApply.MAX_PLAN_BYTES);
         } catch (IOException e) {
             throw new DrillException("Cannot read the plan " + Messages.quote(file) + ".");
         }
     }
 
-    private CommandResult apply(Path file, MirroredPlanCodec.Saved saved) throws DrillException {
+    private CommandResult apply(Path file, StagedPlanCodec.Saved saved) throws DrillException {
         var arguments = new ArrayList<>(List.of("apply", file.toString(), "--topology", session.topologyPath()));
         arguments.addAll(List.of("--lab", session.labName(), "--approve", saved.id()));
         SiteName lost = saved.plan().lostSite();
@@ -75,7 +75,7 @@ record MirroredDrillPlan(DrillSession session, MirroredPlan.Operation operation)
     }
 
     /** Reports the stages, and not the steps within them. */
-    private AppliedPlan summarize(Path file, MirroredPlan plan) {
+    private AppliedPlan summarize(Path file, StagedPlan plan) {
         Set<StepId> stages = plan.stages().stream().map(stage -> stage.id()).collect(Collectors.toSet());
         List<Entry> entries = DrillApply.readJournal(file).stream()
                 .filter(entry -> stages.contains(entry.step()))

@@ -7,8 +7,8 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -36,8 +36,8 @@ public record MirroredDeployment(
         if (!runCommand("plan", topology, "-o", planFile.toString())) {
             return false;
         }
-        MirroredPlan plan = read(planFile);
-        if (plan.operation() != MirroredPlan.Operation.CHANGE
+        StagedPlan plan = read(planFile);
+        if (plan.operation() != StagedPlan.Operation.CHANGE
                 || !plan.irreversibleStages().isEmpty()) {
             console.say("Note: the lab needs a plan that `lab up` does not apply: "
                     + Messages.escapeControls(plan.title()) + ". To create it, run: stretchc plan "
@@ -63,9 +63,9 @@ public record MirroredDeployment(
         return false;
     }
 
-    private static MirroredPlan read(Path planFile) throws LocalServerException {
+    private static StagedPlan read(Path planFile) throws LocalServerException {
         try (InputStream in = Files.newInputStream(planFile)) {
-            return MirroredPlanCodec.read(in, MAX_PLAN_BYTES).plan();
+            return StagedPlanCodec.read(in, MAX_PLAN_BYTES).plan();
         } catch (IOException e) {
             throw LocalServerException.unreachable("cannot read the plan " + planFile);
         }

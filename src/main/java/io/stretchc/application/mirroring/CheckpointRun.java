@@ -14,14 +14,14 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.stages.Coordinator;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.sync.Deletions;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -64,8 +64,8 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
             }
             var stage =
                     new Stage(new StepId("checkpoint"), Stage.Kind.COPY_CONSUMERS, SiteView.of(standby, roles), null);
-            var plan = new MirroredPlan(
-                    MirroredPlan.Operation.CHANGE,
+            var plan = new StagedPlan(
+                    StagedPlan.Operation.CHANGE,
                     topology.name(),
                     file.source(),
                     roles,

@@ -9,9 +9,9 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.StreamId;
@@ -21,7 +21,7 @@ import java.util.Optional;
 /** Checks that no NACK controller would undo a plan that replaces the streams of a site with mirrors. */
 record DemotionPreflight(Console console, MirroredTopology topology, SiteConnections connections) {
     /** Refuses a plan that has not begun. */
-    void check(MirroredPlan plan) throws ApplyFailure {
+    void check(StagedPlan plan) throws ApplyFailure {
         for (Stage stage : plan.stages()) {
             Optional<String> conflict = findConflict(stage);
             if (conflict.isPresent()) {

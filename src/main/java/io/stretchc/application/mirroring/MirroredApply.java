@@ -2,6 +2,7 @@ package io.stretchc.application.mirroring;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.application.apply.AccountCredentials;
+import io.stretchc.application.apply.ApplicableStages;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.apply.ApplyTarget;
@@ -20,25 +21,23 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.stages.Coordinator;
 import io.stretchc.recovery.mirroring.stages.StageJournal;
 import io.stretchc.recovery.mirroring.stages.Verification;
 import io.stretchc.recovery.mirroring.state.MirroredState;
-import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.render.mirroring.ApplyOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * Applies a plan to mirrored clusters with the {@link Coordinator}, and holds the locks of both. The plan of a single site
  * runs as an ordinary {@code apply}, with a journal of its own beside that of the whole plan.
  */
-final class MirroredApply implements ApplyTarget {
+public final class MirroredApply implements ApplyTarget {
     /** After these failures, the goal of the plan still stands, and a new plan can reach it. */
     private static final Set<FailureReason> NEED_SAME_GOAL = Set.of(Reason.PLAN_STALE, Reason.STREAMS_NOT_OPENED);
 
@@ -57,7 +56,7 @@ final class MirroredApply implements ApplyTarget {
     private final ApplyOptions options;
     private final JournalFile journal;
     private final ApplicableStages saved;
-    private final MirroredPlan plan;
+    private final StagedPlan plan;
     private final boolean isResumed;
     private final PlanTopology source;
     private final MirroredFile file;
@@ -67,7 +66,7 @@ final class MirroredApply implements ApplyTarget {
     private final Coordinator coordinator;
     private @Nullable Verification verification;
 
-    MirroredApply(ApplyRun.Context context, ApplicableStages saved) throws ApplyFailure, CredentialsException {
+    public MirroredApply(ApplyRun.Context context, ApplicableStages saved) throws ApplyFailure, CredentialsException {
         this.console = context.console();
         this.options = context.options();
         this.journal = context.journal();
@@ -160,9 +159,9 @@ final class MirroredApply implements ApplyTarget {
         List<Stage> stages = plan.stages();
         for (int i = 0; i < stages.size(); i++) {
             Stage stage = stages.get(i);
-            console.println("Stage " + (i + 1) + "/" + stages.size() + ": " + Messages.escapeControls(stage.title())
-                    + " [" + stage.id() + "]");
-            if (stages.subList(0, i + 1).stream().allMatch(earlier -> earlier.plan() != null)) {
+            console.println(plan.labelOf(stage) + " [" + stage.id() + "]");
+            if (stages.subList(0, i + 1).stream()
+                    .allMatch(earlier -> earlier.plan() != null && !earlier.isForecast())) {
                 sitePlans.apply(stage);
             }
         }
@@ -178,19 +177,12 @@ final class MirroredApply implements ApplyTarget {
 
     @Override
     public Entry.Opened journalHeader(Instant now) {
-        return new Entry.Opened(
-                now,
-                saved.id(),
-                plan.cluster(),
-                plan.operation().name().toLowerCase(Locale.ROOT),
-                "",
-                plan.stages().size());
+        return saved.journalHeader(now);
     }
 
     @Override
     public void printStart() {
-        console.say((isResumed ? "Resuming" : "Applying") + " plan " + Plan.shortId(saved.id()) + ": "
-                + Messages.escapeControls(plan.title()) + ". Journal: " + journal.name);
+        console.say(saved.describeStart(isResumed ? "Resuming" : "Applying", journal.name));
     }
 
     @Override

@@ -6,24 +6,15 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.application.session.MissingReply;
-import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
 import io.stretchc.recovery.mirroring.planning.MirroredPlanner;
 import io.stretchc.recovery.mirroring.state.MirroredState;
-import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.render.TextPlan;
-import io.stretchc.render.mirroring.MirroredPlanView;
-import io.stretchc.render.mirroring.TextMirroredPlan;
-import java.nio.file.Files;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -86,38 +77,15 @@ public record MirroredPlanCreator(Console console, PlanRequest request, Mirrored
         }
     }
 
-    private ExitCode report(MirroredPlan plan, PlanCreator output) {
-        PlanCodec.Encoded encoded = MirroredPlanCodec.encode(plan);
-        String outputFile = request.output();
-        if (plan.isEmpty()) {
-            console.say("No changes. The mirrored clusters match the topology.");
-            plan.warnings().forEach(warning -> console.say("Warning: " + warning));
-            if (outputFile != null && !request.isAppliedNext()) {
-                output.save(encoded); // so that a pipeline never applies the file of an earlier run
-            }
-            return ExitCode.OK;
+    private ExitCode report(StagedPlan plan, PlanCreator output) {
+        if (!plan.isEmpty()) {
+            return output.reportStages(plan);
         }
-        if (outputFile == null && console.terminal().out()) {
-            printSummary(new MirroredPlanView(plan, encoded.id(), ""));
-            console.say("\nThis plan was not saved. To save it for `apply`, run the same command with `-o plan.yaml`.");
-        } else if (outputFile == null || outputFile.equals("-")) {
-            output.save(encoded);
-            console.say(Messages.escapeControls(plan.title()) + ". ID: " + Plan.shortId(encoded.id()));
-        } else {
-            output.save(encoded);
-            printSummary(new MirroredPlanView(plan, encoded.id(), request.isAppliedNext() ? "" : outputFile));
-            mentionTopologyOption(plan, outputFile);
+        console.say("No changes. The mirrored clusters match the topology.");
+        plan.warnings().forEach(warning -> console.say("Warning: " + warning));
+        if (request.output() != null && !request.isAppliedNext()) {
+            output.save(StagedPlanCodec.encode(plan)); // so that a pipeline never applies the file of an earlier run
         }
-        return request.detailedExitCode() ? ExitCode.DIFFERENT : ExitCode.OK;
-    }
-
-    private void printSummary(MirroredPlanView view) {
-        console.print(TextMirroredPlan.render(view, console.screen(), TextPlan.StepDetail.COUNT));
-    }
-
-    private void mentionTopologyOption(MirroredPlan plan, String outputFile) {
-        if (PlanFile.topologyCandidates(plan.topology(), outputFile).stream().noneMatch(Files::isRegularFile)) {
-            console.say("`apply` also needs `--topology " + DisplayedArgument.quote(file.name()) + "`.");
-        }
+        return ExitCode.OK;
     }
 }

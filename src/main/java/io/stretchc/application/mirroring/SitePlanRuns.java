@@ -1,20 +1,14 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.application.apply.ApplicablePlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
-import io.stretchc.application.plan.Comparisons;
+import io.stretchc.application.apply.StagePlanRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
-import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.nats.CredentialsException;
-import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.mirroring.SitePlanner;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
@@ -22,12 +16,9 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.stretchc.recovery.stages.Stage;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the plans of single sites, each as an ordinary run of {@code apply}. */
@@ -36,7 +27,7 @@ final class SitePlanRuns {
     private final ApplyOptions options;
     private final MirroredFile file;
     private final String journalName;
-    private Consent consent = new Consent("id", "", new TreeMap<>(), Consent.Copies.MADE);
+    private Consent consent = Consent.BY_ID;
     private @Nullable Stage withFailedChecks;
 
     /**
@@ -67,35 +58,24 @@ final class SitePlanRuns {
             return;
         }
         Plan plan = found.get();
-        String id = new PlanCodec().id(plan);
-        Path journal = Path.of(journalName + "." + stage.id());
-        Console siteConsole = console.withSiteView(stage.view());
-        ApplyOptions siteOptions =
-                options.forSitePlan(stage.site(), file.name(), id, journal.toString(), consent, plan.sitesToAttest());
-        ExitCode code;
-        try {
-            var steps = new ApplicablePlan.OfCluster(plan, id, Comparisons.of(siteConsole), /* isStage= */ true);
-            code = new ApplyRun(siteConsole, siteOptions, steps).run(ApplyRun.FollowUp.NONE);
-        } catch (CredentialsException e) {
-            throw QueryFault.login(e.getMessage());
-        }
+        var whole = new StagePlanRun.Whole(console, options, file.name(), journalName, consent);
+        ExitCode code = new StagePlanRun(whole, stage, plan).apply(ApplyRun.StartListener.NONE);
         if (code != ExitCode.OK) {
             withFailedChecks = code == ExitCode.DIFFERENT ? stage : null;
             throw new ApplyFailure(
                     code == ExitCode.REFUSED ? ApplyFailure.Kind.REFUSED : ApplyFailure.Kind.STOPPED,
-                    ApplyFailure.Reason.SITE_PLAN_FAILED,
+                    ApplyFailure.Reason.STAGE_FAILED,
                     Messages.format("""
                             the plan of site `%s` has not finished, so the later stages were not run
 
                             The messages above have the cause.""", stage.site()));
         }
-        archive(journal, id);
         boolean mayHaveLeftDenial = stage.kind() == Stage.Kind.CHANGE_SITE
                 && !stage.view().deniesWrites()
                 && !plan.scenario().changesTopology()
                 && !(plan.scenario() instanceof Scenario.Upgrade);
         if (mayHaveLeftDenial && !options.dryRun() && planner().deniesWrites(stage.site())) {
-            throw ApplyFailure.stopped(ApplyFailure.Reason.SITE_PLAN_FAILED, """
+            throw ApplyFailure.stopped(ApplyFailure.Reason.STAGE_FAILED, """
                     site `%s` still denies writes, because it needed another change first
 
                     The later stages were not run. Create a new plan.""", stage.site());
@@ -112,7 +92,7 @@ final class SitePlanRuns {
         if (result instanceof PlanResult.Refused refused) {
             Refusal first = refused.reasons().get(0);
             throw ApplyFailure.stopped(
-                    ApplyFailure.Reason.SITE_PLAN_FAILED, """
+                    ApplyFailure.Reason.STAGE_FAILED, """
                     cannot plan the changes of site `%s`
 
                     %s %s""", stage.site(), first.problem(), first.remedy());
@@ -126,18 +106,5 @@ final class SitePlanRuns {
                     No further changes were made. Create a new plan.""", stage.site());
         }
         return plan;
-    }
-
-    /** A later plan may have the same plan for this site, as after another {@code --restart}, and must not find it done. */
-    private void archive(Path journal, String id) throws RecorderFault {
-        try {
-            if (!options.dryRun() && Files.exists(journal)) {
-                AtomicFile.replace(
-                        journal,
-                        Path.of(journal + "." + PlanFile.runName(console.clock().now(), id)));
-            }
-        } catch (IOException e) {
-            throw new RecorderFault("cannot rename the journal " + Messages.quote(journal));
-        }
     }
 }

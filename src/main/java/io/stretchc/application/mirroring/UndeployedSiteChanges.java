@@ -7,8 +7,8 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.application.session.TopologyLoader;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.run.PlanGoal;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record UndeployedSiteChanges(Console console, Connection connection) {
 
     /** A failover is not meant to deploy changes. */
-    public static boolean arePossibleAfter(MirroredPlan plan) {
+    public static boolean arePossibleAfter(StagedPlan plan) {
         return plan.lostSite() == null
                 && plan.stages().stream()
                         .flatMap(stage -> Stream.ofNullable(stage.plan()))

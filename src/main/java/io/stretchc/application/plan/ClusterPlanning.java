@@ -34,6 +34,7 @@ import io.stretchc.release.Technique;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,6 +108,26 @@ final class ClusterPlanning {
                     () -> advanced.inputFor(advanced.topology.topology(), first.snapshot(), first.fingerprint());
         }
         return advanced;
+    }
+
+    /** Returns the planning for the generations that the servers have in a forecast, if the driver follows them. */
+    ClusterPlanning atGenerationsOf(ClusterSnapshot forecast) {
+        List<ServerName> names = LiveHosts.areUsedBy(topology) ? topology.findLaterNames(forecast) : List.of();
+        if (names.isEmpty()) {
+            return this;
+        }
+        var advanced =
+                new ClusterPlanning(console, request, verifier, topology.withGenerationsOf(names), technique, backups);
+        advanced.laterNames = Stream.concat(laterNames.stream(), names.stream()).toList();
+        return advanced;
+    }
+
+    /** Returns the input of a forecast with this topology, which then lacks the standby servers that no longer run. */
+    PlanInput inputAfter(PlanInput forecast) {
+        return new PlanInput(topology.topology(), source(), forecast.snapshot(), forecast.fingerprint(), technique)
+                .withBackups(forecast.backups(), forecast.unusableBackupReasons())
+                .withoutCredentialsFor(forecast.accountsWithoutCredentials())
+                .withEarlierSnapshot(forecast.earlierSnapshot());
     }
 
     private boolean declaresReplacedServerLost(PlanCreator.Goal goal, List<ServerName> names) {
@@ -224,7 +245,7 @@ final class ClusterPlanning {
     }
 
     /** Replaces the planner's upper bounds by what the live streams hold. */
-    private PlanResult countAffectedMessages(PlanResult.Planned planned, PlanInput input) {
+    PlanResult countAffectedMessages(PlanResult.Planned planned, PlanInput input) {
         if (credentials == null) {
             return planned;
         }

@@ -3,6 +3,7 @@ package io.stretchc.application.plan;
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.importer.ReportedServers;
 import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Comparisons;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.FileArgument;
@@ -23,12 +24,16 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.simulate.Forecast;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +47,7 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
     private final @Nullable String from;
     private final List<String> targets;
     private final Restarts restarts;
+    private final Set<String> printedNotices = new HashSet<>();
     private List<ServerName> unseen = List.of();
 
     /**
@@ -76,7 +82,8 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
                     ? null
                     : TopologyLoader.read(console, from, target.backbone().version());
             return printNotices(
-                    console, plannerFor(console, topology, input, target).planPurge(previous));
+                    console,
+                    plannerFor(console, topology, Forecast.of(input), target).planPurge(previous));
         };
     }
 
@@ -87,20 +94,31 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
                 OfflineClusters.of(topology.topology(), input.snapshot()).servers();
         return plan(
                 topology,
-                input,
+                Forecast.of(input),
                 (planner, previous) -> Stream.concat(planner.findLostServers(previous).stream(), offline.stream())
                         .toList());
     }
 
     /** Plans the change for a cluster that has failed over from exactly these servers. */
-    PlanResult planWithout(List<ServerName> lost, LiveTopology topology, PlanInput input) {
-        return plan(topology, input, (planner, previous) -> lost);
+    PlanResult planWithout(List<ServerName> lost, LiveTopology topology, Forecast forecast) {
+        return forecast.hasDeclaredSettings()
+                ? new PlanResult.NothingToDo("An earlier stage applies the topology.")
+                : plan(topology, forecast, (planner, previous) -> lost);
+    }
+
+    /** Returns a phrase for each difference from the topology that these plans leave as it is. */
+    List<String> findUnplannedChanges(LiveTopology topology, PlanInput input, List<Plan> plans) {
+        ResolvedTopology target = topology.withCurrentNames(input.snapshot()).topology();
+        var quiet = new ConfigChangeGoal(console.withoutMessages(), from, targets, restarts);
+        return new ChangePlanner(Comparisons.of(console), input, target, hostingOf(topology))
+                .findUnplannedChanges(quiet.readPreviousConfiguration(topology, input.snapshot(), target), plans);
     }
 
     private PlanResult plan(
             LiveTopology topology,
-            PlanInput input,
+            Forecast forecast,
             BiFunction<ChangePlanner, PreviousConfiguration, List<ServerName>> lostServers) {
+        PlanInput input = forecast.input();
         ResolvedTopology target = topology.withCurrentNames(input.snapshot()).topology();
         var scope = new ChangeScope(targets, input.snapshot(), target);
         Optional<Refusal> unknownTarget = scope.findUnknownTarget();
@@ -108,11 +126,21 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
             return new PlanResult.Refused(List.of(unknownTarget.get()));
         }
         PreviousConfiguration previous = readPreviousConfiguration(topology, input.snapshot(), target);
-        ChangePlanner planner = plannerFor(console, topology, input, target);
+        ChangePlanner planner = plannerFor(console, topology, forecast, target);
         ChangePlanner.Result result =
                 planner.planChange(previous, scope, restarts, lostServers.apply(planner, previous));
-        unseen = result.unseen();
-        return printNotices(console, result);
+        if (forecast.plans().isEmpty()) {
+            unseen = result.unseen();
+        }
+        if (forecast.plans().isEmpty() || result.plan() instanceof PlanResult.Planned) {
+            result.notices().stream().filter(printedNotices::add).forEach(console::say);
+        }
+        return result.plan();
+    }
+
+    @Override
+    public Optional<ConfigChangeGoal> findChangeGoal() {
+        return Optional.of(this);
     }
 
     @Override
@@ -120,8 +148,8 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
         return unseen;
     }
 
-    @Override
-    public Optional<String> findPreviousFile() {
+    /** Returns the file that describes what the servers run now, if the operator has named one. */
+    Optional<String> findPreviousFile() {
         return Optional.ofNullable(from);
     }
 
@@ -131,12 +159,16 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
     }
 
     private static ChangePlanner plannerFor(
-            Console console, LiveTopology topology, PlanInput input, ResolvedTopology target) {
-        Hosting hosting = topology.localCluster().isPresent() ? Hosting.LOCAL : Hosting.EXTERNAL;
+            Console console, LiveTopology topology, Forecast forecast, ResolvedTopology target) {
+        ClusterSnapshot observed = forecast.observed();
         InstalledState installed = topology.hosts()
-                .map(hosts -> hosts.readInstalledState(input.snapshot()))
-                .orElseGet(() -> new LiveProcesses(console, Comparisons.of(console), input.snapshot()).read(topology));
-        return new ChangePlanner(Comparisons.of(console), input, target, hosting, installed);
+                .map(hosts -> hosts.readInstalledState(observed))
+                .orElseGet(() -> new LiveProcesses(console, Comparisons.of(console), observed).read(topology));
+        return new ChangePlanner(Comparisons.of(console), forecast, target, hostingOf(topology), installed);
+    }
+
+    private static Hosting hostingOf(LiveTopology topology) {
+        return topology.localCluster().isPresent() ? Hosting.LOCAL : Hosting.EXTERNAL;
     }
 
     private static PlanResult printNotices(Console console, ChangePlanner.Result result) {

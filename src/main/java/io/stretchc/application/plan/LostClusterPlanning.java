@@ -20,6 +20,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.hosts.HostSteps;
 import io.stretchc.recovery.plan.hosts.HostWording;
 import io.stretchc.recovery.plan.hosts.LostClusterHosts;
+import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
@@ -114,8 +115,9 @@ record LostClusterPlanning(Console console, ClusterPlanning cluster, LiveHosts h
             return result;
         }
         return cluster.plan(
-                (topology, observed) ->
-                        recommendation.change().planWithout(ServerLocation.names(lost), topology, observed),
+                (topology, observed) -> recommendation
+                        .change()
+                        .planWithout(ServerLocation.names(lost), topology, Forecast.of(observed)),
                 input);
     }
 

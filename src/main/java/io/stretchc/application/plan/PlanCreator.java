@@ -26,6 +26,7 @@ import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -33,8 +34,10 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.PlanGoal;
+import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.release.Technique;
@@ -42,6 +45,8 @@ import io.stretchc.render.PlanView;
 import io.stretchc.render.TextPlan;
 import io.stretchc.render.plan.PlanRefusalText;
 import io.stretchc.render.plan.PlanSummary;
+import io.stretchc.render.stages.StagedPlanView;
+import io.stretchc.render.stages.TextStagedPlan;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,12 +69,15 @@ import org.slf4j.LoggerFactory;
  *   <li>Create the plan for the {@link Goal}; see {@link ClusterPlanning} and {@link HostPlanning}.
  *   <li>Refuse it if servers that it treats as lost can be reached from here.
  *   <li>Verify it in the simulator. An unsafe plan ends the command with {@link ExitCode#BUG}.
+ *   <li>Add the stages that follow it, and what they leave out; see {@link StagePlanning}.
  *   <li>Write the plan, or print why there is none.
  * </ol>
  */
 public final class PlanCreator {
     private static final Logger LOG = LoggerFactory.getLogger(PlanCreator.class);
     private static final String DEFAULT_FILE = "plan.yaml";
+    private static final String NOT_SAVED =
+            "\nThis plan was not saved. To save it for `apply`, run the same command with `-o " + DEFAULT_FILE + "`.";
     private static final String STANDARD_STREAM = "-";
 
     private final Console console;
@@ -116,9 +124,19 @@ public final class PlanCreator {
             return false;
         }
 
-        /** Returns the file that describes what the servers run now, if the operator has named one. */
-        default Optional<String> findPreviousFile() {
+        /** Returns how the operator wants the topology to be compared with the cluster, if they have said so. */
+        default Optional<ConfigChangeGoal> findChangeGoal() {
             return Optional.empty();
+        }
+
+        /** Returns whether further stages follow the first plan, until the cluster matches the topology. */
+        default boolean hasStages() {
+            return false;
+        }
+
+        /** Plans the next of these stages. */
+        default PlanResult planAfter(LiveTopology topology, Forecast forecast) {
+            return new PlanResult.NothingToDo("The goal has one stage.");
         }
 
         /** Returns what the operator has said about unreachable servers, if they leave the scenario to stretchc. */
@@ -236,7 +254,7 @@ public final class PlanCreator {
     private ExitCode planAndReport(Goal goal, @Nullable Technique technique, @Nullable String backups)
             throws QueryFault, CredentialsException, BackupException, IOException,
                     ClusterPlanning.LostServersRunException {
-        Outcome outcome = withDenialPreserved().plan(goal, technique, backups);
+        Outcome outcome = withDenialPreserved().plan(goal, technique, backups, Extent.ALL_STAGES);
         if (outcome.result() instanceof PlanResult.NothingToDo nothing) {
             Optional<MissingReply> missing = outcome.findMissingReply();
             if (missing.isPresent()) {
@@ -247,7 +265,10 @@ public final class PlanCreator {
         if (outcome.result() instanceof PlanResult.Refused refused) {
             return reportRefusal(refused);
         }
-        return reportPlan(((PlanResult.Planned) outcome.result()).plan(), outcome.topology());
+        StagePlanning.Stages stages = outcome.stages();
+        return stages.plans().size() == 1
+                ? reportPlan(stages.plans().get(0).withLeftOut(stages.leftOut()), outcome.topology())
+                : reportStages(StagedPlan.ofCluster(stages.plans(), stages.leftOut()), outcome.topology());
     }
 
     private PlanCreator withDenialPreserved() throws CredentialsException {
@@ -269,7 +290,7 @@ public final class PlanCreator {
      */
     public PlanResult planOnly(Goal goal, Consumer<MissingReply> missingReplies) throws QueryFault {
         try {
-            Outcome outcome = plan(goal, null, null);
+            Outcome outcome = plan(goal, null, null, Extent.FIRST_PLAN);
             outcome.findMissingReply().ifPresent(missingReplies);
             return outcome.result();
         } catch (UnsafePlanException bug) {
@@ -286,13 +307,24 @@ public final class PlanCreator {
                 console, verifier, change, RecommendationPresenter.Answers.NONE, commandArguments());
     }
 
-    private record Outcome(LiveTopology topology, PlanInput input, PlanResult result, List<ServerName> unseen) {
+    private enum Extent {
+        FIRST_PLAN,
+        ALL_STAGES
+    }
+
+    /** The result for the first plan, and the plans of all stages; none if that result is no plan. */
+    private record Outcome(
+            LiveTopology topology,
+            PlanInput input,
+            PlanResult result,
+            List<ServerName> unseen,
+            StagePlanning.Stages stages) {
         Optional<MissingReply> findMissingReply() {
             return MissingReply.find(topology, input.snapshot()).or(() -> MissingReply.ofUnseen(topology, unseen));
         }
     }
 
-    private Outcome plan(Goal goal, @Nullable Technique technique, @Nullable String backups)
+    private Outcome plan(Goal goal, @Nullable Technique technique, @Nullable String backups, Extent extent)
             throws QueryFault, CredentialsException, BackupException, ClusterPlanning.LostServersRunException {
         boolean isLive = request.snapshot() == null;
         LiveTopology topology = isLive
@@ -307,14 +339,16 @@ public final class PlanCreator {
         if (!isLive || !LiveHosts.areUsedBy(topology)) {
             ClusterPlanning cluster = new ClusterPlanning(console, request, verifier, topology, technique, backups)
                     .atRunningGenerations(goal);
-            return complete(goal, cluster.topology(), planWithoutHosts(goal, cluster));
+            return withStages(
+                    complete(goal, cluster.topology(), planWithoutHosts(goal, cluster)), goal, cluster, extent);
         }
         try (LiveHosts hosts = LiveHosts.inspectWithDerivedStandbys(console, topology.topology(), request.file())) {
             ClusterPlanning cluster = new ClusterPlanning(
                             console, request, verifier, topology.withHosts(hosts), technique, backups)
                     .atRunningGenerations(goal);
             LiveHosts current = cluster.topology().hosts().orElseThrow();
-            return complete(goal, cluster.topology(), new HostPlanning(console, verifier, cluster, current).plan(goal));
+            ClusterPlanning.Result first = new HostPlanning(console, verifier, cluster, current).plan(goal);
+            return withStages(complete(goal, cluster.topology(), first), goal, cluster, extent);
         }
     }
 
@@ -340,7 +374,8 @@ public final class PlanCreator {
         PlanResult result = RejectedStreams.refuseIfSent(planning.result(), topology.topology());
         if (result instanceof PlanResult.Planned planned
                 && planned.plan().scenario().isFirstDeployment()) {
-            result = goal.findPreviousFile()
+            result = goal.findChangeGoal()
+                    .flatMap(ConfigChangeGoal::findPreviousFile)
                     .flatMap(from -> FirstDeployment.refuseBeside(
                             from, topology.topology().backbone(), console))
                     .orElse(result);
@@ -353,7 +388,21 @@ public final class PlanCreator {
             result = mentionVersionDifference(result, topology, planning.input());
         }
         refuseIfEmptied(topology, planning.input().snapshot(), result);
-        return new Outcome(topology, planning.input(), result, goal.unseenServers());
+        List<Plan> plans = result instanceof PlanResult.Planned planned ? List.of(planned.plan()) : List.of();
+        return new Outcome(
+                topology, planning.input(), result, goal.unseenServers(), new StagePlanning.Stages(plans, null));
+    }
+
+    /** A plan for one mirrored site says nothing about the whole topology. */
+    private Outcome withStages(Outcome first, Goal goal, ClusterPlanning cluster, Extent extent) {
+        if (extent == Extent.FIRST_PLAN
+                || console.siteView() != null
+                || !(first.result() instanceof PlanResult.Planned planned)) {
+            return first;
+        }
+        StagePlanning.Stages stages =
+                new StagePlanning(console, verifier, cluster, goal).continueFrom(planned.plan(), first.input());
+        return new Outcome(first.topology(), first.input(), first.result(), first.unseen(), stages);
     }
 
     /** A failover must not wait for one stream. */
@@ -408,9 +457,10 @@ public final class PlanCreator {
         return lacksHost ? ExitCode.UNREACHABLE : ExitCode.REFUSED;
     }
 
-    private void mentionManualSteps(Plan plan, Lifecycle lifecycle) {
+    private void mentionManualSteps(List<Plan> plans, Lifecycle lifecycle) {
         Set<Capability> capabilities = Capability.declaredBy(lifecycle);
-        List<StepId> manual = plan.steps().stream()
+        List<StepId> manual = plans.stream()
+                .flatMap(plan -> plan.steps().stream())
                 .filter(step -> !capabilities.containsAll(Capability.requiredBy(step.action())))
                 .map(Step::id)
                 .toList();
@@ -424,8 +474,7 @@ public final class PlanCreator {
         ExitCode success = request.detailedExitCode() ? ExitCode.DIFFERENT : ExitCode.OK;
         if (request.output() == null && console.terminal().out()) {
             printSummary(new PlanView(plan, encoded.id(), ""));
-            console.say("\nThis plan was not saved. To save it for `apply`, run the same command with `-o "
-                    + DEFAULT_FILE + "`.");
+            console.say(NOT_SAVED);
             return success;
         }
         Optional<PlanFileHistory.PreviousPlan> previous = write(encoded);
@@ -439,23 +488,57 @@ public final class PlanCreator {
             console.say(PlanSummary.headline(plan) + " ID: " + Plan.shortId(encoded.id()));
         } else {
             printSummary(new PlanView(plan, encoded.id(), file.toString()));
-            mentionTopologyOption(plan, file);
+            mentionTopologyOption(plan.topology(), file);
         }
-        if (topology.localCluster().isEmpty()) {
-            mentionManualSteps(plan, topology.topology().source().lifecycle());
-            console.say(RequiredCredentials.describe(plan, topology.topology().backbone()));
-        }
+        mentionNeeds(List.of(plan), topology);
         previous.ifPresent(this::reportPreviousPlan);
         return success;
+    }
+
+    private void mentionNeeds(List<Plan> plans, LiveTopology topology) {
+        if (topology.localCluster().isEmpty()) {
+            mentionManualSteps(plans, topology.topology().source().lifecycle());
+            console.say(RequiredCredentials.describe(plans, topology.topology().backbone()));
+        }
+    }
+
+    private ExitCode reportStages(StagedPlan plan, LiveTopology topology) {
+        ExitCode code = reportStages(plan);
+        if (!request.isAppliedNext()) {
+            mentionNeeds(plan.plans(), topology);
+        }
+        return code;
+    }
+
+    /** Writes and shows a plan that has at least one stage. */
+    public ExitCode reportStages(StagedPlan plan) {
+        PlanCodec.Encoded encoded = StagedPlanCodec.encode(plan);
+        String file = request.output();
+        if (file == null && console.terminal().out()) {
+            printSummary(new StagedPlanView(plan, encoded.id(), ""));
+            console.say(NOT_SAVED);
+        } else if (file == null || file.equals(STANDARD_STREAM)) {
+            save(encoded);
+            console.say(Messages.escapeControls(plan.title()) + ". ID: " + Plan.shortId(encoded.id()));
+        } else {
+            save(encoded);
+            printSummary(new StagedPlanView(plan, encoded.id(), request.isAppliedNext() ? "" : file));
+            mentionTopologyOption(plan.topology(), Path.of(file));
+        }
+        return request.detailedExitCode() ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private void printSummary(StagedPlanView view) {
+        console.print(TextStagedPlan.render(view, console.screen(), TextPlan.StepDetail.COUNT));
     }
 
     private void printSummary(PlanView view) {
         console.print(TextPlan.render(view, console.screen(), TextPlan.StepDetail.COUNT));
     }
 
-    private void mentionTopologyOption(Plan plan, Path file) {
+    private void mentionTopologyOption(Plan.Source source, Path file) {
         boolean findsTopology =
-                PlanFile.topologyCandidates(plan, file.toString()).stream().anyMatch(Files::isRegularFile);
+                PlanFile.topologyCandidates(source, file.toString()).stream().anyMatch(Files::isRegularFile);
         if (!findsTopology && !request.file().equals(STANDARD_STREAM)) {
             console.say("`apply` also needs `--topology " + DisplayedArgument.quote(request.file()) + "`.");
         }

@@ -20,7 +20,7 @@ import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.diagnosis.Decision;
 import io.stretchc.recovery.plan.diagnosis.LossAdvice;
 import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
-import io.stretchc.recovery.run.PlanGoal;
+import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import java.util.List;
@@ -70,7 +70,7 @@ public record RecommendationPresenter(
         var presenter = new RecommendationPresenter(
                 quiet, new PlanVerifier(), ConfigChangeGoal.withDefaults(quiet), Answers.NONE, commandArguments);
         try {
-            ScenarioSelector selector = presenter.selectorFor(topology, input, Set.of());
+            ScenarioSelector selector = presenter.selectorFor(topology, Forecast.of(input));
             Decision decision = decide(selector);
             List<NextStep> steps = presenter.toNextSteps(decision.recommendation(), topology, input);
             return new Guidance(steps, selector.removedServers(decision), List.of());
@@ -84,20 +84,7 @@ public record RecommendationPresenter(
 
     @Override
     public PlanResult plan(LiveTopology topology, PlanInput input) {
-        PlanResult result = select(topology, input);
-        if (result instanceof PlanResult.Planned planned
-                && PlanGoal.of(planned.plan()).onlyRepairs()) {
-            console.say(
-                    "This plan only repairs. Changes of the topology need the next plan, and make `apply` exit with code 3.");
-        }
-        return result;
-    }
-
-    private PlanResult select(LiveTopology topology, PlanInput input) {
-        Set<String> unreachableHosts = topology.hosts()
-                .<Set<String>>map(hosts -> hosts.inventory().unreachable().keySet())
-                .orElse(Set.of());
-        ScenarioSelector selector = selectorFor(topology, input, unreachableHosts);
+        ScenarioSelector selector = selectorFor(topology, Forecast.of(input));
         if (!answers.lost().isEmpty()) {
             LOG.debug("The operator declared {} permanently lost", answers.lost());
             return selector.planWithout(FailureScope.encode(answers.lost()));
@@ -110,7 +97,6 @@ public record RecommendationPresenter(
         Recommendation recommendation = decision.recommendation();
         if (recommendation instanceof Proposal proposal) {
             console.say(proposal.reason());
-            selector.describeDeferredChanges(decision, commandArguments).ifPresent(console::say);
             return proposal.result();
         }
         return recommendation instanceof LossQuestion question
@@ -119,8 +105,21 @@ public record RecommendationPresenter(
     }
 
     @Override
-    public Optional<String> findPreviousFile() {
-        return change.findPreviousFile();
+    public boolean hasStages() {
+        return answers.away().isEmpty();
+    }
+
+    @Override
+    public PlanResult planAfter(LiveTopology topology, Forecast forecast) {
+        ScenarioSelector selector = selectorFor(topology, forecast);
+        return answers.lost().isEmpty()
+                ? selector.planLaterStage()
+                : selector.planWithout(FailureScope.encode(answers.lost()));
+    }
+
+    @Override
+    public Optional<ConfigChangeGoal> findChangeGoal() {
+        return Optional.of(change);
     }
 
     @Override
@@ -139,11 +138,15 @@ public record RecommendationPresenter(
         return result instanceof PlanResult.NothingToDo;
     }
 
-    private ScenarioSelector selectorFor(LiveTopology topology, PlanInput input, Set<String> unreachableHosts) {
+    private ScenarioSelector selectorFor(LiveTopology topology, Forecast forecast) {
+        PlanInput input = forecast.input();
+        Set<String> unreachableHosts = topology.hosts()
+                .<Set<String>>map(hosts -> hosts.inventory().unreachable().keySet())
+                .orElse(Set.of());
         return new ScenarioSelector(
                 input,
                 (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, scenario)),
-                lost -> verifier.verify(input, change.planWithout(lost, topology, input)),
+                lost -> verifier.verify(input, change.planWithout(lost, topology, forecast)),
                 unreachableHosts);
     }
 

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks, after a plan that only repairs, whether the topology has changes that are still to be deployed. Before the repair,
- * that can be unknown: a damaged stream makes the planner refuse even a mere move of its leader.
+ * Checks on the real cluster whether the topology has changes that are still to be deployed. A plan with stages, a repair and
+ * a plan that leaves something out know that only from a forecast.
  */
 public final class UndeployedChanges {
     private static final int MAX_LISTED = 10;
@@ -69,7 +69,7 @@ public final class UndeployedChanges {
                 .render(DisplayedArgument.quote(request.file()) + connection.toArguments());
         return console.fail(
                 ExitCode.DIFFERENT,
-                "the topology is not deployed\n\nThe repair is complete, but a repair includes no changes. " + evidence
+                "the topology is not deployed\n\nAll steps of the plan are done. " + evidence
                         + "\n\nTo plan the rest:\n  " + command);
     }
 }

@@ -7,7 +7,7 @@ import io.stretchc.importer.InputKind;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import java.io.BufferedInputStream;
 import java.io.File;
@@ -91,13 +91,13 @@ public final class PlanFile {
         return (PlanCodec.Reading.Good) reading;
     }
 
-    /** Reads a plan for mirrored clusters. Returns empty for any other file, which {@link #read} can still read. */
-    public static Optional<MirroredPlanCodec.Saved> findMirrored(String file, Console console) {
+    /** Reads a plan with stages. Returns empty for any other file, which {@link #read} can still read. */
+    public static Optional<StagedPlanCodec.Saved> findStaged(String file, Console console) {
         try {
             if (file.equals("-")) {
-                return console.in().markSupported() ? readIfMirrored(console.in()) : Optional.empty();
+                return console.in().markSupported() ? readIfStaged(console.in()) : Optional.empty();
             }
-            return new File(file).isFile() ? readIfMirrored(Path.of(file)) : Optional.empty();
+            return new File(file).isFile() ? readIfStaged(Path.of(file)) : Optional.empty();
         } catch (FormatException e) {
             throw new CommandExitException(ExitCode.INVALID, Messages.format("""
                     cannot read plan `%s`
@@ -108,15 +108,15 @@ public final class PlanFile {
         }
     }
 
-    private static Optional<MirroredPlanCodec.Saved> readIfMirrored(Path file) throws IOException {
+    private static Optional<StagedPlanCodec.Saved> readIfStaged(Path file) throws IOException {
         try (InputStream in = new BufferedInputStream(InputFile.open(file))) {
-            return readIfMirrored(in);
+            return readIfStaged(in);
         }
     }
 
-    private static Optional<MirroredPlanCodec.Saved> readIfMirrored(InputStream in) throws IOException {
-        return MirroredPlanCodec.isAtStartOf(in)
-                ? Optional.of(MirroredPlanCodec.read(in, FileLimits.MAX_BYTES))
+    private static Optional<StagedPlanCodec.Saved> readIfStaged(InputStream in) throws IOException {
+        return StagedPlanCodec.isAtStartOf(in)
+                ? Optional.of(StagedPlanCodec.read(in, FileLimits.MAX_BYTES))
                 : Optional.empty();
     }
 
@@ -130,10 +130,21 @@ public final class PlanFile {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
-        try (InputStream in = InputFile.open(file)) {
+        try (InputStream in = new BufferedInputStream(InputFile.open(file))) {
+            if (StagedPlanCodec.isAtStartOf(in)) {
+                return findIdOfStages(in);
+            }
             return new PlanCodec().read(in, FileLimits.MAX_BYTES) instanceof PlanCodec.Reading.Good good
                     ? Optional.of(good.id())
                     : Optional.empty();
+        }
+    }
+
+    private static Optional<String> findIdOfStages(InputStream in) throws IOException {
+        try {
+            return Optional.of(StagedPlanCodec.read(in, FileLimits.MAX_BYTES).id());
+        } catch (FormatException e) {
+            return Optional.empty();
         }
     }
 }

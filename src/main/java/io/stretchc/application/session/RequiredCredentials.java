@@ -8,8 +8,10 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -27,15 +29,18 @@ public final class RequiredCredentials {
     }
 
     /** Lists each account with the source of its credentials. The text contains no secret. */
-    public static String describe(Plan plan, ClusterModel cluster) {
+    public static String describe(List<Plan> plans, ClusterModel cluster) {
         var text = new StringBuilder("`apply` needs credentials for these accounts:\n  system account: ");
         text.append(cluster.access()
                 .systemAccountName()
                 .flatMap(name -> describeSource(cluster, name))
                 .orElse(SYSTEM_OPTIONS));
-        for (String account : accounts(plan.steps())) {
+        var names = new TreeMap<String, String>();
+        plans.forEach(plan -> accounts(plan.steps()).forEach(id -> names.put(id, plan.accountName(id))));
+        for (Map.Entry<String, String> entry : names.entrySet()) {
+            String account = entry.getKey();
             text.append("\n  ")
-                    .append(Messages.sanitize(plan.accountName(account)))
+                    .append(Messages.sanitize(entry.getValue()))
                     .append(": ")
                     .append(describeSource(cluster, account)
                             .orElse("--account-context " + Messages.sanitize(account) + "=NAME"));

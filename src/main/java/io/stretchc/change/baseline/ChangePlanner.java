@@ -36,6 +36,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import io.stretchc.recovery.plan.warning.ServerWarning;
+import io.stretchc.recovery.simulate.Forecast;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,6 +99,7 @@ public final class ChangePlanner {
             List<DroppedSettings> dropped) {}
 
     private final TopologyComparison comparison;
+    private final Forecast forecast;
     private final PlanInput input;
     private final Hosting hosting;
     private final ClusterSnapshot snapshot;
@@ -112,21 +114,22 @@ public final class ChangePlanner {
      * @param target the topology to reach, with replacements in place of the servers that they replaced
      */
     public ChangePlanner(TopologyComparison comparison, PlanInput input, ResolvedTopology target, Hosting hosting) {
-        this(comparison, input, target, hosting, InstalledState.UNKNOWN);
+        this(comparison, Forecast.of(input), target, hosting, InstalledState.UNKNOWN);
     }
 
-    /** Creates a planner that also knows what the hosts have installed. */
+    /** Creates a planner for the cluster after earlier stages, which also knows what the hosts have installed. */
     public ChangePlanner(
             TopologyComparison comparison,
-            PlanInput input,
+            Forecast forecast,
             ResolvedTopology target,
             Hosting hosting,
             InstalledState installed) {
         this.installed = installed;
         this.comparison = comparison;
-        this.input = input;
+        this.forecast = forecast;
+        this.input = forecast.input();
         this.hosting = hosting;
-        this.snapshot = withoutCutOffMembers(input.snapshot());
+        this.snapshot = forecast.withObservedTags(withoutCutOffMembers(input.snapshot()));
         this.target = RunningStandbys.withStandInsAsServers(target, snapshot);
         standIns = ServerModel.names(RunningStandbys.findStandIns(this.target.backbone(), snapshot));
     }
@@ -157,7 +160,7 @@ public final class ChangePlanner {
                 ? differences.servers()
                 : installed.addManualEdits(differences.servers(), comparison, snapshot, target);
         List<ServerChange> allChanges = installed.addSecretChanges(edited, comparison, target).stream()
-                .filter(change -> !removed.contains(change.name()))
+                .filter(change -> !removed.contains(change.name()) && !isMadeByEarlierStage(change))
                 .toList();
         var reloads = new InsufficientReloads(target, snapshot, compileAccounts());
         List<ServerChange> changes = allChanges.stream()
@@ -209,6 +212,38 @@ public final class ChangePlanner {
             unchecked.ifPresent(notices::add);
         }
         return resultOf(result);
+    }
+
+    /** An earlier stage may have given a server its compiled configuration, or the tags that alone differed. */
+    private boolean isMadeByEarlierStage(ServerChange change) {
+        boolean changesOnlyTags = change.effect() == Effect.RELOAD
+                && !change.accountsChange()
+                && change.settings().stream()
+                        .allMatch(setting -> setting.change().kind().equals("server_tags"));
+        return forecast.configuredServers().contains(change.name())
+                || (changesOnlyTags
+                        && !forecast.plans().isEmpty()
+                        && !retaggedServers().contains(change.name()));
+    }
+
+    /** Returns a phrase for each difference from the topology that these plans leave as it is. */
+    public List<String> findUnplannedChanges(PreviousConfiguration previous, List<Plan> plans) {
+        var unplanned = new UnplannedChanges(input, plans);
+        if (plans.stream().anyMatch(plan -> plan.scenario().changesEntireTopology())) {
+            return unplanned.describe(List.of(), List.of(), /* isDisplaced= */ false);
+        }
+        List<ServerName> away =
+                Lists.concat(findLostServers(previous), findUnreachableServers(topologyOf(previous), target, snapshot));
+        var everything = new ChangeScope(List.of(), snapshot, target);
+        List<ServerChange> servers =
+                findDifferences(previous, everything, new ServerBaseline(comparison, snapshot, target), away)
+                        .servers()
+                        .stream()
+                        .filter(change -> !away.contains(change.name()))
+                        .toList();
+        boolean isDisplaced =
+                !away.isEmpty() || !snapshot.drainedServers(target.backbone()).isEmpty();
+        return unplanned.describe(servers, TopologyComparison.streams(snapshot, target), isDisplaced);
     }
 
     /**
@@ -427,8 +462,9 @@ public final class ChangePlanner {
     /** Returns the servers that run with other tags than the topology gives them, such as drained ones. */
     private List<ServerName> retaggedServers() {
         return target.backbone().servers().stream()
-                .filter(model -> snapshot.server(model.name())
-                        .filter(server -> !Tag.areEquivalent(server.tags(), model.tags()))
+                .filter(model -> input.snapshot()
+                        .server(model.name())
+                        .filter(server -> !server.isGreetingOnly() && !Tag.areEquivalent(server.tags(), model.tags()))
                         .isPresent())
                 .map(ServerModel::name)
                 .toList();

@@ -145,6 +145,11 @@ public record TopologyComparison(
         return new SnapshotComparison(this, snapshot, after, after.backbone().version()).servers();
     }
 
+    /** Compares the observed streams and their consumers with a topology. */
+    public static List<StreamChange> streams(ClusterSnapshot snapshot, ResolvedTopology after) {
+        return new StreamComparison(null, after, snapshot).streams();
+    }
+
     /**
      * Compares an observed cluster with a topology.
      *
@@ -161,7 +166,7 @@ public record TopologyComparison(
         var comparison = new SnapshotComparison(this, snapshot, after, declared);
         List<ServerChange> servers =
                 before == null ? comparison.servers() : comparison.addObservedDifferences(servers(before, after));
-        List<StreamChange> streams = new StreamComparison(null, after, snapshot).streams();
+        List<StreamChange> streams = streams(snapshot, after);
         var warnings = new ArrayList<>(ChangeWarnings.of(effectsOn(after), snapshot, after, servers, streams));
         warnings.addAll(comparison.warnings());
         ServerVersion runningVersion = snapshot.oldestVersion().orElse(null);

@@ -1,18 +1,20 @@
 package io.stretchc.cli.plan;
 
 import io.stretchc.application.apply.ApplicablePlan;
+import io.stretchc.application.apply.ApplicableStages;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
-import io.stretchc.application.mirroring.ApplicableStages;
+import io.stretchc.application.apply.StagedApply;
+import io.stretchc.application.mirroring.MirroredApply;
 import io.stretchc.application.mirroring.MirroredPlanCreator;
 import io.stretchc.application.mirroring.SiteGoal;
 import io.stretchc.application.mirroring.UndeployedSiteChanges;
-import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.plan.UndeployedChanges;
+import io.stretchc.application.session.Comparisons;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.FileArgument;
@@ -30,11 +32,12 @@ import io.stretchc.importer.InputKind;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.mirroring.Stage;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import java.nio.file.Path;
@@ -217,31 +220,44 @@ public final class ApplyCommand extends AbstractCommand {
 
     private ExitCode apply(Console console, String file, @Nullable String topology)
             throws QueryFault, CredentialsException, RecorderFault {
-        Optional<MirroredPlanCodec.Saved> mirrored = PlanFile.findMirrored(file, console);
-        if (mirrored.isPresent()) {
-            checkPauseAfter(mirrored.get().plan().stages().stream().map(Stage::id), file);
-            if (backupTarget != null || console.siteView() != null) {
-                throw new UsageException("""
-                        `--backup-to` and `--in-site` work on one cluster, but the plan is for mirrored clusters
-
-                        To back up a site first, run `stretchc backup` with `--in-site`.""");
-            }
-            var stages =
-                    new ApplicableStages(mirrored.get().plan(), mirrored.get().id());
-            ApplyRun.FollowUp followUp = UndeployedSiteChanges.arePossibleAfter(stages.plan())
-                    ? new UndeployedSiteChanges(console, connectionOptions.connection())::check
-                    : ApplyRun.FollowUp.NONE;
-            return new ApplyRun(console, toApplyOptions(file, topology), stages).run(followUp);
+        Optional<StagedPlanCodec.Saved> staged = PlanFile.findStaged(file, console);
+        if (staged.isPresent()) {
+            return applyStages(console, staged.get(), toApplyOptions(file, topology));
         }
         PlanCodec.Reading.Good reading = PlanFile.read(file, console);
         Plan plan = reading.plan();
         checkPauseAfter(plan.steps().stream().map(Step::id), file);
         Console siteConsole = selectSiteOf(plan, console, file, topology);
-        var steps = new ApplicablePlan.OfCluster(plan, reading.id(), Comparisons.of(siteConsole), /* isStage= */ false);
-        ApplyRun.FollowUp followUp = PlanGoal.of(plan).onlyRepairs() && siteConsole.siteView() == null
+        var steps = new ApplicablePlan.OfCluster(plan, reading.id(), Comparisons.of(siteConsole), /* stage= */ null);
+        ApplyRun.FollowUp followUp = PlanGoal.of(plan).mayLeaveRequestedChanges() && siteConsole.siteView() == null
                 ? new UndeployedChanges(siteConsole, connectionOptions.connection())::check
                 : ApplyRun.FollowUp.NONE;
         return new ApplyRun(siteConsole, toApplyOptions(file, topology), steps).run(followUp);
+    }
+
+    private ExitCode applyStages(Console console, StagedPlanCodec.Saved saved, ApplyOptions options)
+            throws QueryFault, CredentialsException, RecorderFault {
+        StagedPlan plan = saved.plan();
+        Stream<StepId> stages = plan.stages().stream().map(Stage::id);
+        if (!plan.isMirrored()) {
+            Stream<StepId> steps = plan.plans().stream()
+                    .flatMap(stage -> stage.steps().stream())
+                    .map(Step::id);
+            checkPauseAfter(Stream.concat(stages, steps), options.file());
+            return new ApplyRun(console, options, new ApplicableStages(plan, saved.id(), StagedApply::new))
+                    .run(new UndeployedChanges(console, options.connection())::check);
+        }
+        checkPauseAfter(stages, options.file());
+        if (backupTarget != null || console.siteView() != null) {
+            throw new UsageException("""
+                    `--backup-to` and `--in-site` work on one cluster, but the plan is for mirrored clusters
+
+                    To back up a site first, run `stretchc backup` with `--in-site`.""");
+        }
+        ApplyRun.FollowUp followUp = UndeployedSiteChanges.arePossibleAfter(plan)
+                ? new UndeployedSiteChanges(console, options.connection())::check
+                : ApplyRun.FollowUp.NONE;
+        return new ApplyRun(console, options, new ApplicableStages(plan, saved.id(), MirroredApply::new)).run(followUp);
     }
 
     /** A plan that was created with {@code --in-site} is for that site, whether or not the option is repeated. */

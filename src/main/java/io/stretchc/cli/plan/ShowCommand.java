@@ -8,16 +8,16 @@ import io.stretchc.application.session.Resources;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.UsageException;
 import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.render.HtmlPlan;
 import io.stretchc.render.MarkdownPlan;
 import io.stretchc.render.PlanView;
 import io.stretchc.render.Screen;
 import io.stretchc.render.ShellPlan;
 import io.stretchc.render.TextPlan;
-import io.stretchc.render.mirroring.MarkdownMirroredPlan;
-import io.stretchc.render.mirroring.MirroredPlanView;
-import io.stretchc.render.mirroring.TextMirroredPlan;
+import io.stretchc.render.stages.MarkdownStagedPlan;
+import io.stretchc.render.stages.StagedPlanView;
+import io.stretchc.render.stages.TextStagedPlan;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,9 +79,9 @@ public final class ShowCommand extends AbstractCommand {
         if ((steps || details) && format != Format.text) {
             throw new UsageException("--steps and --details require the format text.");
         }
-        Optional<MirroredPlanCodec.Saved> mirrored = PlanFile.findMirrored(planFile, console);
-        if (mirrored.isPresent()) {
-            console.print(renderMirrored(mirrored.get(), console.screen()));
+        Optional<StagedPlanCodec.Saved> staged = PlanFile.findStaged(planFile, console);
+        if (staged.isPresent()) {
+            console.print(renderStages(staged.get(), console.screen()));
             return ExitCode.OK;
         }
         PlanCodec.Reading.Good reading = PlanFile.read(planFile, console);
@@ -101,17 +101,21 @@ public final class ShowCommand extends AbstractCommand {
         return ExitCode.OK;
     }
 
-    private String renderMirrored(MirroredPlanCodec.Saved saved, Screen screen) {
+    private String renderStages(StagedPlanCodec.Saved saved, Screen screen) {
+        var view = new StagedPlanView(saved.plan(), saved.id(), planFile.equals("-") ? "plan.yaml" : planFile);
         if (journalFile != null) {
-            throw new UsageException("--journal is not available for a plan of mirrored clusters.");
+            view = view.with(JournalFile.readProgress(journalFile, saved.id()));
         }
-        var view = new MirroredPlanView(saved.plan(), saved.id(), planFile.equals("-") ? "plan.yaml" : planFile);
         return switch (format) {
-            case text -> TextMirroredPlan.render(view, screen, stepDetail());
-            case markdown -> MarkdownMirroredPlan.render(view);
-            case json -> MirroredPlanCodec.json(saved);
-            case html, shell ->
-                throw new UsageException("A plan of mirrored clusters has the formats text, markdown and json.");
+            case text -> TextStagedPlan.render(view, screen, stepDetail());
+            case markdown -> MarkdownStagedPlan.render(view);
+            case json -> StagedPlanCodec.json(saved);
+            case html, shell -> {
+                if (saved.plan().isMirrored()) {
+                    throw new UsageException("A plan of mirrored clusters has the formats text, markdown and json.");
+                }
+                yield render(view.toFirstStage(), format, screen);
+            }
         };
     }
 

@@ -1,9 +1,9 @@
 package io.stretchc.cli.status;
 
 import io.stretchc.application.mirroring.MirroredSource;
-import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Comparisons;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveHosts;

@@ -1,7 +1,7 @@
 package io.stretchc.cli.status;
 
-import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.ConfigChangeGoal;
+import io.stretchc.application.session.Comparisons;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveProcesses;
 import io.stretchc.application.session.LiveTopology;

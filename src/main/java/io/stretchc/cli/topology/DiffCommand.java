@@ -1,8 +1,8 @@
 package io.stretchc.cli.topology;
 
 import io.stretchc.application.importer.ConfFiles;
-import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Comparisons;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.application.session.ExitCode;

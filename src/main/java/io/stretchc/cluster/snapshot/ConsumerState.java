@@ -208,6 +208,19 @@ public record ConsumerState(
                     /* stalled= */ false);
         }
 
+        public Live withLeader(ServerName other) {
+            return new Live(
+                    other,
+                    delivered,
+                    deliveredConsumerSequence,
+                    ackFloor,
+                    ackFloorConsumer,
+                    pending,
+                    ackPending,
+                    stalled,
+                    unused);
+        }
+
         public Live withUnused(@Nullable Unused evidence) {
             return new Live(
                     leader,

@@ -58,6 +58,10 @@ public record ServerState(
         return new ServerState(name, peer, version, cluster, domain, site, tags, state, newLive);
     }
 
+    public ServerState withTags(List<String> others) {
+        return new ServerState(name, peer, version, cluster, domain, site, others, jetstream, live);
+    }
+
     public ServerState withHealth(ServerHealth health) {
         return with(jetstream, live.with(health));
     }

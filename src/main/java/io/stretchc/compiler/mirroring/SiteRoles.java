@@ -3,6 +3,7 @@ package io.stretchc.compiler.mirroring;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,6 +26,10 @@ public record SiteRoles(
 
     /** The metadata key of the epoch. A promoted stream has it too. */
     public static final String EPOCH_KEY = "stretchc.epoch";
+
+    /** Within an epoch, a standby can only go from lost to present. */
+    public static final Comparator<SiteRoles> BY_AGE =
+            Comparator.comparingLong(SiteRoles::epoch).thenComparing(roles -> !roles.isStandbyLost());
 
     private static final String PRIMARY_KEY = "stretchc.primary";
     private static final String STANDBY_KEY = "stretchc.standby";

@@ -96,8 +96,9 @@ public final class PlanCodec {
 
     /** Formats the plan as JSON under the given id. A migrated plan keeps the id of its file. */
     public String json(Plan plan, String id) {
-        return PlanFormat.toJson(
-                PlanFormat.withRepairs(PlanFormat.recordToTree(plan, formatOf(plan), id), List.of(plan)));
+        ObjectNode tree = PlanFormat.recordToTree(plan, formatOf(plan), id);
+        plan.findLeftOut().ifPresent(leftOut -> PlanFormat.putLeftOut(tree, leftOut));
+        return PlanFormat.toJson(PlanFormat.withRepairs(tree, List.of(plan)));
     }
 
     /**
@@ -184,7 +185,7 @@ public final class PlanCodec {
 
     private static Reading otherFormat(int format) {
         return new Reading.OtherFormat("A newer stretchc created this plan in format " + format
-                + "; this version reads formats up to " + FORMAT
+                + "; this version reads formats up to " + PlanFormat.NEWEST
                 + ". If the plan is partly applied, finish it with the version that created it. Otherwise, run"
                 + " `stretchc plan` again.");
     }

@@ -11,6 +11,7 @@ import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.hash.Sha256;
+import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.ShellWord;
@@ -26,6 +27,9 @@ import java.util.TreeSet;
 /** What the files of all kinds of plans have in common. */
 public final class PlanFormat {
     static final String TITLE = "# A plan of stretchc.";
+
+    /** The newest format of any kind of plan. */
+    static final int NEWEST = 5;
 
     /** Part of the file format, not a message: a file with another first line is refused. */
     private static final String TITLE_LINE = TITLE + " Its id covers every line below: do not edit it, plan again.\n";
@@ -64,6 +68,11 @@ public final class PlanFormat {
                 .distinct()
                 .forEach(repairs::add);
         return tree;
+    }
+
+    /** Sets what a plan leaves out, which its file has only if it does not follow from the kind of the plan. */
+    static void putLeftOut(ObjectNode tree, LeftOut leftOut) {
+        tree.set("left_out", MAPPER.toTree(leftOut));
     }
 
     public static String toJson(ObjectNode tree) {

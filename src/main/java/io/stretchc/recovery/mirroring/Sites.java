@@ -10,6 +10,7 @@ import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.Condition;

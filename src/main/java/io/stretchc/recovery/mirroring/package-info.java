@@ -1,7 +1,7 @@
 /**
  * Plans and coordinates the operations on two mirrored clusters.
  *
- * <p>A {@code MirroredPlan} is a list of stages. Each stage works on one cluster, or waits
+ * <p>A {@code StagedPlan} is a list of stages. Each stage works on one cluster, or waits
  * for a comparison of both. The steps of a stage depend on what earlier stages leave, such as the last sequence of a
  * mirror, so {@code Coordinator} derives them from the state of the sites when it gets
  * there, and has the ordinary engine apply them. That also makes every stage safe to repeat.

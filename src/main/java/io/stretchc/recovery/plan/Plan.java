@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings what the operator must know before approving the plan
  * @param accounts the accounts that have a name, lack credentials or have tasks for their owners, ordered by id
  * @param limits what the approval covers besides the steps; null in formats 1 and 2, which can only be shown
+ * @param leftOut the changes of the topology that it does not make; null if none are known
  */
 public record Plan(
         @JsonProperty("scenario") Scenario scenario,
@@ -59,12 +60,49 @@ public record Plan(
         @JsonProperty("accounts") @Stored(optional = true) List<PlanAccount> accounts,
 
         @JsonProperty("limits") @Stored(optional = true) @Nullable
-        ApprovalLimits limits) {
+        ApprovalLimits limits,
+
+        @JsonProperty("left_out") @Stored(optional = true) @Nullable
+        LeftOut leftOut) {
 
     private static final int SHORT_ID_LENGTH = 12;
 
     /** The public key in {@code ACCOUNT/STREAM}. */
     private static final Pattern ACCOUNT_KEY_OF_STREAM = Pattern.compile("(?<![\\w/.-])A[A-Z2-7]{55}(?=/)");
+
+    /** Creates a plan that is not known to leave anything out. */
+    public Plan(
+            Scenario scenario,
+            String cluster,
+            ServerVersion version,
+            Source topology,
+            String snapshot,
+            Strategy strategy,
+            List<LossEntry> losses,
+            List<ConsumerLoss> consumers,
+            List<MessageEffect> messageEffects,
+            @Nullable StepId pointOfNoReturn,
+            List<String> warnings,
+            List<Step> steps,
+            List<PlanAccount> accounts,
+            @Nullable ApprovalLimits limits) {
+        this(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                losses,
+                consumers,
+                messageEffects,
+                pointOfNoReturn,
+                warnings,
+                steps,
+                accounts,
+                limits,
+                /* leftOut= */ null);
+    }
 
     /** Creates a plan with the limits that follow from its scenario and steps. */
     public Plan(
@@ -172,7 +210,8 @@ public record Plan(
                 warnings,
                 steps,
                 accounts,
-                other);
+                other,
+                leftOut);
     }
 
     public Plan withMessageEffects(List<MessageEffect> effects) {
@@ -190,7 +229,8 @@ public record Plan(
                 warnings,
                 steps,
                 accounts,
-                limits);
+                limits,
+                leftOut);
     }
 
     Plan withWarnings(List<String> others) {
@@ -208,7 +248,41 @@ public record Plan(
                 others,
                 steps,
                 accounts,
-                limits);
+                limits,
+                leftOut);
+    }
+
+    public Plan withLeftOut(@Nullable LeftOut rest) {
+        return new Plan(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                losses,
+                consumers,
+                messageEffects,
+                pointOfNoReturn,
+                warnings,
+                steps,
+                accounts,
+                limits,
+                rest);
+    }
+
+    /** Returns what the topology may still need afterwards. */
+    public Optional<LeftOut> findLeftOut() {
+        return leftOut == null && ignoresEdits() ? Optional.of(LeftOut.ANY_EDITS) : Optional.ofNullable(leftOut);
+    }
+
+    /** Returns whether the plan only fails over, or starts, fences or prunes servers. No stage follows such a plan. */
+    public boolean ignoresEdits() {
+        if (scenario.isPlannedFromHosts()) {
+            return !scenario.isFirstDeployment()
+                    && actions().anyMatch(action -> action.preparedServers().isEmpty());
+        }
+        return scenario.lost() != null || scenario instanceof Scenario.Replace;
     }
 
     /** Returns this plan with a further allowance. A plan without limits stays as it is. */

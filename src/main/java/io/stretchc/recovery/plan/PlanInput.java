@@ -110,10 +110,15 @@ public record PlanInput(
         List<StreamState> remaining = snapshot.streams().stream()
                 .filter(stream -> !ids.contains(StreamId.of(stream)))
                 .toList();
+        return withSnapshot(snapshot.with(snapshot.servers(), snapshot.meta(), remaining));
+    }
+
+    /** Returns this input for another state of the cluster. It keeps the fingerprint. */
+    public PlanInput withSnapshot(ClusterSnapshot other) {
         return new PlanInput(
                 topology,
                 source,
-                snapshot.with(snapshot.servers(), snapshot.meta(), remaining),
+                other,
                 fingerprint,
                 technique,
                 backups,

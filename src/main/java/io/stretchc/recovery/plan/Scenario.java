@@ -110,6 +110,11 @@ public sealed interface Scenario {
         return false;
     }
 
+    /** Returns whether all servers and streams get their declared settings. */
+    default boolean changesEntireTopology() {
+        return changesTopology() && !partial();
+    }
+
     /** Returns the servers that the plan drains, so that they can be stopped afterwards. */
     default List<ServerName> relieved() {
         return List.of();

@@ -110,7 +110,7 @@ public final class ApplyFailure extends StretchcException {
         STREAMS_NOT_OPENED,
 
         /** The plan of one mirrored site has not finished. */
-        SITE_PLAN_FAILED,
+        STAGE_FAILED,
         /** The topology file of the plan was not found. */
         TOPOLOGY_NOT_FOUND,
         /** The topology file differs from the one that the plan was created from. */

@@ -14,6 +14,9 @@ import java.util.TreeMap;
  * @param copies who copies the stores of the surviving servers
  */
 public record Consent(String how, String by, SortedMap<SiteName, String> attested, Copies copies) {
+    /** An approval by plan ID, without an attestation. */
+    public static final Consent BY_ID = new Consent("id", "", new TreeMap<>(), Copies.MADE);
+
     public Consent {
         attested = Collections.unmodifiableSortedMap(new TreeMap<>(attested));
     }

@@ -7,6 +7,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.ConfigurationChange;
+import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
@@ -94,9 +95,15 @@ public final class PlanGoal {
         return step.action().restartedServer() != null && step.before().isEmpty();
     }
 
-    /** Returns whether the plan repairs streams, and leaves every change of the topology to the next one. */
+    /** Returns whether the plan repairs streams and nothing else. */
     public boolean onlyRepairs() {
         return scenario instanceof Scenario.Refill;
+    }
+
+    /** Returns whether the operator may take the success of the plan for that of changes which it does not make. */
+    public boolean mayLeaveRequestedChanges() {
+        LeftOut leftOut = plan.leftOut();
+        return onlyRepairs() || (leftOut != null && leftOut.isForced());
     }
 
     /** Returns the servers that can be stopped after the plan. */
@@ -116,7 +123,7 @@ public final class PlanGoal {
 
     /** Returns whether all servers and streams get another topology. */
     public boolean changesEntireTopology() {
-        return scenario.changesTopology() && !scenario.partial();
+        return scenario.changesEntireTopology();
     }
 
     /** Returns the paths of the settings that the plan lists as changed on a server, with those of the accounts. */

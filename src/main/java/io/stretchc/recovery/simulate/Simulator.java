@@ -1,6 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
@@ -49,13 +48,8 @@ public final class Simulator {
 
     static Proof prove(World start, List<Step> plan, List<LossEntry> losses, Scenario scenario, OwnerScope owners) {
         ExpectedEndState expected = ExpectedEndStates.of(start, scenario);
-        // Servers that are to become peers again were removed. The plan must not rely on that being forgotten.
-        List<ServerName> expectedPeers = expected.servers().keySet().stream()
-                .filter(server -> expected.servers().get(server) == ExpectedEndState.ServerGoal.RUNS)
-                .toList();
         var violations = new ArrayList<Violation>();
-        for (StreamBatch batch :
-                StreamBatch.partition(start.withRemovalsRemembered(expectedPeers), plan, losses, owners)) {
+        for (StreamBatch batch : StreamBatch.partition(prepare(start, scenario), plan, losses, owners)) {
             SimulationTrace trace =
                     SimulationTrace.simulate(batch.start(), batch.steps(), batch.losses(), expected, owners);
             for (Violation violation : findViolations(trace)) {
@@ -64,6 +58,14 @@ public final class Simulator {
             LeaderOrderCheck.check(trace, batch, plan).ifPresent(violations::add);
         }
         return new Proof(violations, plan.size() + 1);
+    }
+
+    /** Servers that are to become peers again were removed. The plan must not rely on that being forgotten. */
+    static World prepare(World start, Scenario scenario) {
+        ExpectedEndState expected = ExpectedEndStates.of(start, scenario);
+        return start.withRemovalsRemembered(expected.servers().keySet().stream()
+                .filter(server -> expected.servers().get(server) == ExpectedEndState.ServerGoal.RUNS)
+                .toList());
     }
 
     private static List<Violation> findViolations(SimulationTrace trace) {

@@ -166,11 +166,7 @@ public final class SnapshotProjection {
                         world.meta().leader() == null ? null : true, stream.leader(), copies, null, List.of()));
     }
 
-    /** A world names a peer whose server name is unknown after its id; a snapshot has the id alone. */
-    private Member toMember(ServerName name, boolean current, boolean offline) {
-        var live = new Member.Live(current, offline, 0, Duration.ZERO);
-        return UnnamedPeers.decode(name)
-                .map(peerId -> new Member(null, peerId, live))
-                .orElseGet(() -> new Member(name, name.peerId(), live));
+    private static Member toMember(ServerName name, boolean current, boolean offline) {
+        return UnnamedPeers.toMember(name, new Member.Live(current, offline, 0, Duration.ZERO));
     }
 }

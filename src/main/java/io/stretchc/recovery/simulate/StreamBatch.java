@@ -48,6 +48,13 @@ record StreamBatch(World start, List<Step> steps, List<Integer> indices, List<Lo
         return toBatches(start, plan, losses, findRepresentatives(start, plan, losses, owners));
     }
 
+    /** Splits a plan into batches that have every stream, for a result and not a proof. */
+    static List<StreamBatch> partitionAll(World start, List<Step> plan) {
+        var streams = new TreeSet<>(start.streams().keySet());
+        plan.stream().flatMap(step -> Stream.ofNullable(step.action().stream())).forEach(streams::add);
+        return toBatches(start, plan, List.of(), List.copyOf(streams));
+    }
+
     /** Returns the index in the full plan of a step of this batch; the size of the plan for the end state. */
     int indexInPlan(int step, List<Step> plan) {
         return step < indices.size() ? indices.get(step) : plan.size();

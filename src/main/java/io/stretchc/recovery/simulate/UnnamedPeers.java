@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.language.topology.ServerName;
 import java.util.Optional;
 
@@ -22,5 +23,12 @@ final class UnnamedPeers {
         return text.startsWith(PREFIX) && text.endsWith(SUFFIX)
                 ? Optional.of(text.substring(PREFIX.length(), text.length() - SUFFIX.length()))
                 : Optional.empty();
+    }
+
+    /** Returns a peer as a snapshot has it: without a name if that only encodes its id. */
+    static Member toMember(ServerName name, Member.Live live) {
+        return decode(name)
+                .map(peerId -> new Member(null, peerId, live))
+                .orElseGet(() -> new Member(name, name.peerId(), live));
     }
 }

@@ -5,11 +5,11 @@ import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.mirroring.tail.TailReplay;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  *
  * @param state the sites after the last stage
  */
-public record ApplyOutcome(MirroredPlan plan, MirroredTopology topology, MirroredState state) {
+public record ApplyOutcome(StagedPlan plan, MirroredTopology topology, MirroredState state) {
 
     /**
      * Describes the roles, and how to replay the messages that a failback has saved.

@@ -5,6 +5,7 @@ import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.ApprovalLimits;
+import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Condition;
@@ -34,6 +35,7 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
             @JsonProperty("title") String title,
             @JsonProperty("summary") String summary,
             @JsonProperty("progress") String progress,
+            @JsonProperty("left_out") List<S> leftOut,
             @JsonProperty("change_notes") List<S> changeNotes,
             @JsonProperty("no_loss") S noLoss,
             @JsonProperty("streams") LossTable<S> streams,
@@ -114,6 +116,7 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
                 formatName.apply(plan.title()),
                 PlanSummary.headline(plan),
                 RunProgress.describe(plan.steps(), view),
+                formatAll(plan.findLeftOut().map(LeftOut::describe).stream().toList()),
                 formatAll(PlanChanges.of(plan).describeUnlisted(listedChanges().size())),
                 formatSentence.apply(PlanDescriptions.describeEmptyLossReport(plan)),
                 buildLossTable(LossRow.ofStreams(plan), "stream"),

@@ -10,9 +10,8 @@ import io.stretchc.codec.RecordValidator;
 import io.stretchc.codec.StoredField;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.recovery.journal.Entry;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,22 +57,26 @@ class SchemaTest {
     }
 
     @Test
-    void mirroredPlanSchemaMatchesItsRecords() throws IOException {
+    void stagedPlanSchemaMatchesItsRecords() throws IOException {
         var head = new LinkedHashMap<String, Object>();
-        head.put("format", constant((long) MirroredPlanCodec.FORMAT, "Version of this format."));
+        var format = new LinkedHashMap<String, Object>();
+        format.put("description", "Version of this format. It is 4 if no stage was planned from a forecast.");
+        format.put("enum", List.of((long) StagedPlanCodec.FORMAT_WITHOUT_FORECASTS, (long) StagedPlanCodec.FORMAT));
+        head.put("format", format);
         head.put("id", planId());
         var schema = schema(
                 "urn:stretchc:mirrored-plan:1",
-                "Plan for mirrored clusters",
-                "A plan that stretchc plan creates from a topology with cluster.mirroring. Its stages run in order. A stage that"
-                        + " changes one cluster contains the plan of that cluster. stretchc show --format json has the same keys.");
+                "Plan with stages",
+                "A plan that stretchc plan creates for mirrored clusters, or for one cluster that needs several kinds of work."
+                        + " Its stages run in order. A stage that changes one cluster contains the plan of that cluster."
+                        + " stretchc show --format json has the same keys.");
         var kind = new LinkedHashMap<String, Object>();
-        kind.put("description", "Only in JSON. It is converge if both sites have the whole topology afterwards.");
-        kind.put("enum", List.of(MirroredPlanCodec.CONVERGE, MirroredPlanCodec.PARTIAL));
+        kind.put("description", "Only in JSON. It is converge if all sites have the whole topology afterwards.");
+        kind.put("enum", List.of(StagedPlanCodec.CONVERGE, StagedPlanCodec.PARTIAL));
         var onlyInJson = new LinkedHashMap<String, Object>();
         onlyInJson.put("kind", kind);
         onlyInJson.put("repairs", repairs());
-        Map<String, Object> plan = object(MirroredPlan.class, head, onlyInJson);
+        Map<String, Object> plan = object(StagedPlan.class, head, onlyInJson);
         ((List<?>) Objects.requireNonNull(plan.get("required"))).removeAll(onlyInJson.keySet());
         schema.putAll(plan);
         schema.put("definitions", definitions);

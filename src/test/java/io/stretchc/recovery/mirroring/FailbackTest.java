@@ -18,6 +18,7 @@ import io.stretchc.recovery.mirroring.stages.Coordinator;
 import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.OptionalInt;

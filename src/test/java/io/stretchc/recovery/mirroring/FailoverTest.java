@@ -16,6 +16,8 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.mirroring.simulate.ModelSites;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
@@ -191,7 +193,7 @@ class FailoverTest {
         operator.interrupt(operator.plan(), step -> step.contains("ORDERS_TAIL_1"));
         operator.sites.lose(WEST);
 
-        MirroredPlan plan = operator.planWithout(WEST).plan();
+        StagedPlan plan = operator.planWithout(WEST).plan();
 
         assertThat(plan.warnings()).anyMatch(warning -> warning.startsWith("`APP/ORDERS_TAIL_1` is left"));
         assertThat(plan.outlooks()).extracting(StreamOutlook::outcome).containsOnly(StreamOutlook.Outcome.REOPENED);

@@ -16,6 +16,8 @@ import io.stretchc.recovery.mirroring.simulate.ModelSites;
 import io.stretchc.recovery.mirroring.stages.Coordinator;
 import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +46,13 @@ public final class ModelOperator {
     public List<String> warnings = List.of();
 
     /** A plan, with the topology and the journal that {@code apply} keeps beside it. */
-    public record Saved(MirroredPlan plan, MirroredTopology topology, Progress journal) {
+    public record Saved(StagedPlan plan, MirroredTopology topology, Progress journal) {
         public Saved withoutJournal() {
             return new Saved(plan, topology, new Progress());
         }
 
         public Saved withStages(List<Stage> stages) {
-            var edited = new MirroredPlan(
+            var edited = new StagedPlan(
                     plan.operation(),
                     plan.cluster(),
                     plan.topology(),
@@ -213,8 +215,8 @@ public final class ModelOperator {
                 Stage.Kind.COPY_CONSUMERS,
                 SiteView.of(topology().otherSite(roles.primary()), roles),
                 null);
-        var plan = new MirroredPlan(
-                MirroredPlan.Operation.CHANGE,
+        var plan = new StagedPlan(
+                StagedPlan.Operation.CHANGE,
                 "SHOP",
                 ModelSitePlanner.SOURCE,
                 roles,

@@ -6,6 +6,7 @@ import static io.stretchc.recovery.mirroring.simulate.ModelSites.WEST;
 
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.List;
 
 /** The states in which each kind of plan is created. */
@@ -35,7 +36,7 @@ public enum Situation {
     }
 
     /** Returns the plan that this situation needs. */
-    public MirroredPlan createPlan() throws StretchcException {
+    public StagedPlan createPlan() throws StretchcException {
         return plan(arrange()).plan();
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Step;
 import org.junit.jupiter.api.Test;
@@ -29,7 +31,7 @@ final class StagePlansTest {
     }
 
     private static Step restoreStep() throws Exception {
-        MirroredPlan plan = Situation.SWITCHOVER.createPlan();
+        StagedPlan plan = Situation.SWITCHOVER.createPlan();
         Stage demotion = plan.stages().stream()
                 .filter(stage -> stage.kind() == Stage.Kind.DEMOTE)
                 .findFirst()

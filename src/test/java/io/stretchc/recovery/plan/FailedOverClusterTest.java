@@ -81,7 +81,7 @@ class FailedOverClusterTest {
     }
 
     @ForEachTechnique
-    void theFailbackNamesTheEditsThatItDefersAndPassesItsVerification(String version) {
+    void theFailbackPassesItsVerificationWithoutTheEdits(String version) {
         World failedOver = withoutUnrecoveredStream(AfterRecovery.recovered(version));
         ScenarioSelector selector = selector(EDITED, failedOver, Set.of());
 
@@ -91,8 +91,6 @@ class FailedOverClusterTest {
         assertThat(failback.scenario()).isEqualTo(new Scenario.Restore(US));
         assertThat(failback.losses()).noneMatch(loss -> loss.impact().hasNoSurvivor());
         assertThat(failback.warnings()).anyMatch(warning -> warning.contains("`APP/events`, `APP/wide` do not exist"));
-        assertThat(selector.describeDeferredChanges(decision, "t.yaml").orElseThrow())
-                .contains("APP/events", "APP/foo", "stretchc plan --lost us t.yaml");
         assertThat(violations(EDITED, failback, AfterRecovery.after(failedOver, failback)))
                 .isEmpty();
         assertThat(violations(EDITED, failback, failedOver)).isNotEmpty();

@@ -5,11 +5,9 @@ import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.RoleChanges;
 import io.stretchc.recovery.mirroring.SitePlanner;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.status.UnsupportedStreams;
@@ -17,6 +15,8 @@ import io.stretchc.recovery.mirroring.sync.ConsumerCopies;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ final class BothSitesPlanner {
                     afterCompletion(standby.viewOfMirrors()), afterCompletion(primary.viewOfOpenStreams())));
         }
         tryAddSitePlans(standby.viewOfMirrors(), primary.viewOfOpenStreams()).forEach(draft::refuse);
-        return finish(MirroredPlan.Operation.CHANGE);
+        return finish(StagedPlan.Operation.CHANGE);
     }
 
     /** Returns the refusals, after the first of which nothing is added. */
@@ -131,7 +131,7 @@ final class BothSitesPlanner {
                 && !topology.streamAccounts().isEmpty();
     }
 
-    private MirroredPlanResult finish(MirroredPlan.Operation operation) {
+    private MirroredPlanResult finish(StagedPlan.Operation operation) {
         boolean isSwitchover = isSwitchover();
         // A plan that changes anything also checks that the mirrors follow, and saves the consumer positions.
         if (!draft.isEmpty()
@@ -160,6 +160,6 @@ final class BothSitesPlanner {
         }
         handover.addSwitchover();
         return draft.finish(
-                operation == MirroredPlan.Operation.FAILBACK ? operation : MirroredPlan.Operation.SWITCHOVER, null);
+                operation == StagedPlan.Operation.FAILBACK ? operation : StagedPlan.Operation.SWITCHOVER, null);
     }
 }

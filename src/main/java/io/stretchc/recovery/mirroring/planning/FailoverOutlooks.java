@@ -6,7 +6,6 @@ import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.mirroring.StageContext;
-import io.stretchc.recovery.mirroring.StreamOutlook;
 import io.stretchc.recovery.mirroring.opening.SurplusAtOpening;
 import io.stretchc.recovery.mirroring.state.Checkpoint;
 import io.stretchc.recovery.mirroring.state.ReplicaAgreement;
@@ -14,6 +13,7 @@ import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Comparator;
 import java.util.List;
@@ -132,7 +132,7 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
             return Optional.of(predictCut(declared, stream, checkpoints));
         }
         return stream.isParked() && !stream.awaitsOpening(context.roles().epoch())
-                ? Optional.of(StreamOutlook.of(stream, StreamOutlook.Phase.FAILOVER, StreamOutlook.Outcome.REOPENED))
+                ? Optional.of(stream.toOutlook(StreamOutlook.Phase.FAILOVER, StreamOutlook.Outcome.REOPENED))
                 : Optional.empty();
     }
 

@@ -5,12 +5,9 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.SitePlanner;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
-import io.stretchc.recovery.mirroring.StreamOutlook;
 import io.stretchc.recovery.mirroring.opening.RenamedObjects;
 import io.stretchc.recovery.mirroring.stages.OriginContact;
 import io.stretchc.recovery.mirroring.state.SiteState;
@@ -19,6 +16,9 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ final class FailoverPlanner {
             Check it: `stretchc status TOPOLOGY`.""",
                     survivor,
                     site.hasMetaLeader() ? "was never deployed as a mirrored site" : "has no meta leader"));
-            return draft.finish(MirroredPlan.Operation.FAILOVER, null);
+            return draft.finish(StagedPlan.Operation.FAILOVER, null);
         }
         boolean isPrimary = recorded.primary().equals(survivor);
         // The streams that an interrupted takeover has promoted belong to its epoch, so the rest of it keeps that.
@@ -84,7 +84,7 @@ final class FailoverPlanner {
         if (!draft.isRefused()) {
             new FailoverOutlooks(context, input.sites().history(), draft).add();
         }
-        return draft.finish(MirroredPlan.Operation.FAILOVER, lost);
+        return draft.finish(StagedPlan.Operation.FAILOVER, lost);
     }
 
     /** The survivor was stopped, so the lost site may have taken over without its knowledge. */
@@ -94,7 +94,7 @@ final class FailoverPlanner {
         draft.add(Stage.Kind.RECORD_ROLES, context.view());
         draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(survivor));
         draft.warn(new MirroringWarning.ReopenedSiteMayBeOutdated(survivor, lost));
-        return draft.finish(MirroredPlan.Operation.FAILOVER, lost);
+        return draft.finish(StagedPlan.Operation.FAILOVER, lost);
     }
 
     private MirroredPlanResult planAfterTakeover(StageContext primary) throws ApplyFailure, QueryFault {
@@ -114,7 +114,7 @@ final class FailoverPlanner {
         refuseIfReplaced();
         draft.addSitePlan(view);
         draft.warn(new MirroringWarning.StandbyChangesDeferred(survivor, lost));
-        return draft.finish(MirroredPlan.Operation.CHANGE, null);
+        return draft.finish(StagedPlan.Operation.CHANGE, null);
     }
 
     /** A plan without an attestation must not start a former primary, or allow its writes, beside its successor. */
@@ -151,7 +151,7 @@ final class FailoverPlanner {
                     survivor,
                     input.state().unreachable().getOrDefault(survivor, "")));
         }
-        return draft.finish(MirroredPlan.Operation.CHANGE, null);
+        return draft.finish(StagedPlan.Operation.CHANGE, null);
     }
 
     /** One stream without a quorum must not keep the others from accepting writes. */

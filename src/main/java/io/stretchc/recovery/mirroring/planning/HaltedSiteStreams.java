@@ -1,12 +1,12 @@
 package io.stretchc.recovery.mirroring.planning;
 
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -5,9 +5,7 @@ import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.RoleChanges;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.StandbyGuards;
 import io.stretchc.recovery.mirroring.state.MirroredState;
@@ -17,6 +15,8 @@ import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.mirroring.tail.RejoinOutlooks;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -69,16 +69,16 @@ final class Handover {
     }
 
     /** Returns the operation that {@link #addCompletion} completes. */
-    MirroredPlan.Operation nameCompletion() {
+    StagedPlan.Operation nameCompletion() {
         if (followsFailover()) {
-            return MirroredPlan.Operation.FAILBACK;
+            return StagedPlan.Operation.FAILBACK;
         }
         if (primary.hasUnfinishedPromotions()) {
-            return MirroredPlan.Operation.SWITCHOVER;
+            return StagedPlan.Operation.SWITCHOVER;
         }
         return standby.hasOpenStreams() || !standby.formerOrigins().isEmpty()
-                ? MirroredPlan.Operation.FAILBACK
-                : MirroredPlan.Operation.CHANGE;
+                ? StagedPlan.Operation.FAILBACK
+                : StagedPlan.Operation.CHANGE;
     }
 
     /** Adds the stages that give both sites the roles that one of them has recorded. */

@@ -5,11 +5,9 @@ import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.SitePlanner;
 import io.stretchc.recovery.mirroring.Sites;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
@@ -19,6 +17,8 @@ import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -87,7 +87,7 @@ public final class MirroredPlanner {
             if (input.sitePlanner().isPartlyFenced(site)) {
                 draft.addSitePlan(SiteView.denyingWrites(site));
                 draft.warn(new MirroringWarning.StartsOnlyFencedServers(site));
-                return draft.finish(MirroredPlan.Operation.CHANGE, null);
+                return draft.finish(StagedPlan.Operation.CHANGE, null);
             }
         }
         if (state.roles().isEmpty()) {
@@ -105,7 +105,7 @@ public final class MirroredPlanner {
                 draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(roles.primary()));
             }
             draft.warn(new MirroringWarning.StartsOnlyPrimary());
-            return draft.finish(MirroredPlan.Operation.CHANGE, null);
+            return draft.finish(StagedPlan.Operation.CHANGE, null);
         }
         if (isDown(standby, SitePlanner.Downtime.UNKNOWN)) {
             return roles.isStandbyLost() ? planPrimaryAlone(roles) : refuseUnreachable(standby, "continue without it");
@@ -128,7 +128,7 @@ public final class MirroredPlanner {
                 Site `%s` has mirrors, and neither site has a record of the roles: their buckets `stretchc_SITE` are missing.
 
                 Set `primary: %s` in the topology, and run %s, which records the roles again.""", roles.primary(), standby, SuggestedCommands.plan()));
-            return draft.finish(MirroredPlan.Operation.CHANGE, null);
+            return draft.finish(StagedPlan.Operation.CHANGE, null);
         }
         return new BothSitesPlanner(input, roles, draft).plan(downtimes.get(standby));
     }
@@ -161,7 +161,7 @@ public final class MirroredPlanner {
             draft.addSitePlan(primary(roles).forOtherSite().viewOfMirrors());
             draft.addSitePlan(primary(roles).viewOfOpenStreams());
         }
-        return draft.finish(MirroredPlan.Operation.CHANGE, null);
+        return draft.finish(StagedPlan.Operation.CHANGE, null);
     }
 
     /** Only the servers know which site was the primary, so neither may accept writes until a later plan has asked them. */
@@ -175,7 +175,7 @@ public final class MirroredPlanner {
             draft.addSitePlan(SiteView.denyingWrites(site));
         }
         draft.warn(new MirroringWarning.RolesUnknownUntilStarted());
-        return draft.finish(MirroredPlan.Operation.CHANGE, null);
+        return draft.finish(StagedPlan.Operation.CHANGE, null);
     }
 
     private MirroredPlanResult refuseUnreachable(SiteName site, String consequence) {
@@ -189,7 +189,7 @@ public final class MirroredPlanner {
                 state.unreachable().getOrDefault(site, ""),
                 consequence,
                 SuggestedCommands.plan("--lost", List.of(site))));
-        return draft.finish(MirroredPlan.Operation.CHANGE, null);
+        return draft.finish(StagedPlan.Operation.CHANGE, null);
     }
 
     private MirroredPlanResult planPrimaryAlone(SiteRoles roles) throws QueryFault {
@@ -200,7 +200,7 @@ public final class MirroredPlanner {
         draft.addSitePlan(primary.viewOfOpenStreams());
         Handover.addMoveOfRecords(draft, primary);
         draft.warn(new MirroringWarning.FailbackDeferred(primary.otherSite(), roles.primary()));
-        return draft.finish(MirroredPlan.Operation.CHANGE, null);
+        return draft.finish(StagedPlan.Operation.CHANGE, null);
     }
 
     private MirroredPlanResult refuseUnfinished(SiteRoles roles) {
@@ -212,6 +212,6 @@ public final class MirroredPlanner {
             Plan the rest of it: %s.""",
                 roles.primary(),
                 SuggestedCommands.plan("--lost", List.of(topology.otherSite(roles.primary())))));
-        return draft.finish(MirroredPlan.Operation.CHANGE, null);
+        return draft.finish(StagedPlan.Operation.CHANGE, null);
     }
 }

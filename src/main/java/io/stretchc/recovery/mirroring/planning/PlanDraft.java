@@ -3,15 +3,15 @@ package io.stretchc.recovery.mirroring.planning;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
-import io.stretchc.recovery.mirroring.Stage;
-import io.stretchc.recovery.mirroring.StreamOutlook;
 import io.stretchc.recovery.mirroring.simulate.MirroredSimulator;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StepId;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,14 +92,14 @@ final class PlanDraft {
     }
 
     /** Returns the refusals, or else the plan if it passes the simulation. */
-    MirroredPlanResult finish(MirroredPlan.Operation operation, @Nullable SiteName lostSite) {
+    MirroredPlanResult finish(StagedPlan.Operation operation, @Nullable SiteName lostSite) {
         if (isRefused()) {
             return new MirroredPlanResult.Refused(List.copyOf(refusals));
         }
         if (stages.isEmpty() && !halted.refusals().isEmpty()) {
             return new MirroredPlanResult.Refused(halted.refusals());
         }
-        var plan = new MirroredPlan(
+        var plan = new StagedPlan(
                 operation,
                 input.topology().name(),
                 input.source(),
@@ -112,7 +112,8 @@ final class PlanDraft {
                         .toList(),
                 stages.stream().map(halted::leaveOutOf).toList(),
                 findConsumersAtRisk(),
-                warnings.stream().anyMatch(MirroringWarning.FurtherChangesDeferred.class::isInstance));
+                warnings.stream().anyMatch(MirroringWarning.FurtherChangesDeferred.class::isInstance),
+                /* leftOut= */ null);
         return MirroredSimulator.findObstacle(plan, input.topology(), input.state())
                 .<MirroredPlanResult>map(obstacle -> new MirroredPlanResult.Refused(List.of(obstacle)))
                 .orElseGet(() -> new MirroredPlanResult.Planned(plan));

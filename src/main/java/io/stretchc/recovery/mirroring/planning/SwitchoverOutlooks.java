@@ -4,9 +4,9 @@ import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.mirroring.StageContext;
-import io.stretchc.recovery.mirroring.StreamOutlook;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +59,6 @@ record SwitchoverOutlooks(StageContext context, PlanDraft draft) {
     }
 
     private void add(SiteStream stream, StreamOutlook.Outcome outcome) {
-        draft.addOutlooks(List.of(StreamOutlook.of(stream, StreamOutlook.Phase.SWITCHOVER, outcome)));
+        draft.addOutlooks(List.of(stream.toOutlook(StreamOutlook.Phase.SWITCHOVER, outcome)));
     }
 }

@@ -5,13 +5,13 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.stages.Coordinator;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
@@ -65,7 +65,7 @@ public final class MirroredSimulator extends SimulatedSites {
      *
      * @throws IllegalStateException if a step violates a rule, which is a bug of the planner
      */
-    public static Optional<Refusal> findObstacle(MirroredPlan plan, MirroredTopology topology, MirroredState state) {
+    public static Optional<Refusal> findObstacle(StagedPlan plan, MirroredTopology topology, MirroredState state) {
         var simulator = new MirroredSimulator(topology, state);
 
         if (plan.lostSite() != null) {

@@ -6,11 +6,8 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.Sites;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
@@ -19,9 +16,11 @@ import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.recovery.run.Recorder;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.run.StageLog;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the stages of a {@link MirroredPlan} in order. It sends no change itself: the engine applies the steps of each stage.
+ * Runs the stages of a {@link StagedPlan} in order. It sends no change itself: the engine applies the steps of each stage.
  *
  * <p>A run needs no journal to continue: {@link PlanPosition} tells from the sites which stages lie behind. All others run
  * again, and {@link StageWork} finds only what is left to do. {@link SwitchoverUndo} handles a failure before a switchover is
@@ -56,7 +55,7 @@ public final class Coordinator {
      * @param journal also receives the steps that the sites apply
      */
     public record Setup(
-            MirroredPlan plan,
+            StagedPlan plan,
             MirroredTopology topology,
             Sites sites,
             StageJournal journal,
@@ -64,7 +63,7 @@ public final class Coordinator {
             ProgressListener listener) {
         /** Creates a setup for sites that journal no steps. */
         public Setup(
-                MirroredPlan plan,
+                StagedPlan plan,
                 MirroredTopology topology,
                 Sites sites,
                 Recorder recorder,
@@ -90,7 +89,7 @@ public final class Coordinator {
     }
 
     /** Returns the standby site if the plan works without it. */
-    private static @Nullable SiteName findAbsentSite(MirroredPlan plan, MirroredTopology topology) {
+    private static @Nullable SiteName findAbsentSite(StagedPlan plan, MirroredTopology topology) {
         return plan.lostSite() != null
                 ? plan.lostSite()
                 : plan.finalRoles()
@@ -100,7 +99,7 @@ public final class Coordinator {
     }
 
     /** Returns the sites that a run contacts. */
-    public static List<SiteName> contactedSites(MirroredPlan plan, MirroredTopology topology) {
+    public static List<SiteName> contactedSites(StagedPlan plan, MirroredTopology topology) {
         SiteName absent = findAbsentSite(plan, topology);
         return topology.sites().stream().filter(site -> !site.equals(absent)).toList();
     }
@@ -233,7 +232,7 @@ public final class Coordinator {
     private Optional<Stage> findNextMoveOfClients() {
         return setup.plan().stages().stream()
                 .skip(nextStage)
-                .takeWhile(stage -> !stage.kind().isSitePlan())
+                .takeWhile(stage -> !stage.kind().appliesPlan())
                 .filter(stage -> stage.kind() == Stage.Kind.MOVE_CLIENTS)
                 .findFirst();
     }
@@ -273,32 +272,20 @@ public final class Coordinator {
     }
 
     private void runUnlessDone(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
-        List<Stage> stages = setup.plan().stages();
-        String label = "Stage " + (stages.indexOf(stage) + 1) + "/" + stages.size() + ": "
-                + Messages.escapeControls(stage.title());
+        var log = new StageLog(setup.plan(), setup.journal(), setup.clock(), setup.listener());
         MirroredState state = work.observe(stage);
-        hasWorkToUndo = undo.isPossible() && !stage.kind().isSitePlan() && stopsWrites(stage, state);
+        hasWorkToUndo = undo.isPossible() && !stage.kind().appliesPlan() && stopsWrites(stage, state);
         position.checkRoles(state);
         if (position.liesBehind(stage, state)) {
-            setup.listener().say(label + ": skipped (already done)");
+            log.skip(stage);
             return;
         }
         if (stage.kind() == Stage.Kind.CHANGE_SITE) {
             position.requireConfirmedRoles(state);
         }
-        Clock clock = setup.clock();
-        long startNanos = clock.nanos();
-        setup.journal().write(new Entry.Begin(clock.now(), stage.id()));
-        if (stage.kind().isSitePlan()) {
-            setup.listener().say(label); // The plan of the site has output of its own.
-        }
+        long startNanos = log.begin(stage);
         work.run(stage);
-        long nanos = clock.nanos() - startNanos;
-        setup.journal()
-                .write(new Entry.Done(
-                        clock.now(), stage.id(), Duration.ofNanos(nanos).toMillis(), Entry.How.CALLED));
-        String leftOut = postponed.isEmpty() ? "" : Messages.format(", without %s", postponed.ids());
-        setup.listener().say(label + ": ok, " + Messages.formatSeconds(nanos) + leftOut);
+        log.finish(stage, startNanos, postponed.isEmpty() ? "" : Messages.format(", without %s", postponed.ids()));
     }
 
     /** Returns whether the stage belongs to a switchover, or an earlier run has parked the streams of the primary. */

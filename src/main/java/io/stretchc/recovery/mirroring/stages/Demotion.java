@@ -9,9 +9,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.Sites;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.StreamChanges;
 import io.stretchc.recovery.mirroring.state.ReplicaAgreement;
@@ -29,6 +27,8 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -72,7 +72,7 @@ final class Demotion {
     /** How long the other streams wait for a tail that makes no progress. This covers the election of a new one. */
     private static final Duration TAIL_PATIENCE = Duration.ofSeconds(10);
 
-    private final MirroredPlan plan;
+    private final StagedPlan plan;
     private final Sites sites;
     private final Clock clock;
     private final TailSaving saving;
@@ -300,7 +300,7 @@ final class Demotion {
         /** Returns the streams that may continue. After a failover, the primary keeps what it has: clients have read it. */
         private List<SiteStream> copyLateDeletions(List<SiteStream> streams) throws QueryFault {
             SiteRoles planned = plan.roles();
-            boolean isSwitchover = plan.operation() == MirroredPlan.Operation.SWITCHOVER
+            boolean isSwitchover = plan.operation() == StagedPlan.Operation.SWITCHOVER
                     || (planned != null && context.roles().epoch() > planned.epoch());
             if (!isSwitchover) {
                 return streams;

@@ -3,8 +3,6 @@ package io.stretchc.recovery.mirroring.stages;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.Stage;
-import io.stretchc.recovery.mirroring.StreamOutlook;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.status.MirroringAssessment;
@@ -15,6 +13,8 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -163,7 +163,7 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
 
     private boolean hasOnlySitePlans() {
         return setup.plan().stages().stream()
-                .allMatch(stage -> stage.kind().isSitePlan() || stage.kind() == Stage.Kind.MOVE_CLIENTS);
+                .allMatch(stage -> stage.kind().appliesPlan() || stage.kind() == Stage.Kind.MOVE_CLIENTS);
     }
 
     private static Unmet toUnmet(MirroringProblem problem) {

@@ -9,10 +9,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
-import io.stretchc.recovery.mirroring.StreamOutlook;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
@@ -22,6 +19,9 @@ import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.run.approval.ApprovalCheck;
 import io.stretchc.recovery.run.approval.Risks;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,12 +30,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the data that a {@link MirroredPlan} puts at risk, as entries of a loss report for the {@link ApprovalCheck}: those
+ * Finds the data that a {@link StagedPlan} puts at risk, as entries of a loss report for the {@link ApprovalCheck}: those
  * that its outlooks show, and those of the sites as they are now.
  */
 record MirroredRisks(Coordinator.Setup setup, MirroredState state) {
     /** Returns the check with the risks that a plan shows. */
-    static ApprovalCheck approvalOf(MirroredPlan plan, MirroredTopology topology) {
+    static ApprovalCheck approvalOf(StagedPlan plan, MirroredTopology topology) {
         List<LossEntry> losses = plan.outlooks().stream()
                 .flatMap(outlook -> toLoss(outlook, "").stream())
                 .toList();
@@ -198,7 +198,7 @@ record MirroredRisks(Coordinator.Setup setup, MirroredState state) {
 
     /** Returns the consumers whose positions a switchover could not copy now. */
     List<ConsumerLoss> findConsumersWithoutLeader() {
-        MirroredPlan plan = setup.plan();
+        StagedPlan plan = setup.plan();
         SiteRoles before = Objects.requireNonNull(plan.roles());
         if (plan.lostSite() != null
                 || plan.finalRoles()

@@ -6,12 +6,12 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteState;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param warnings receives sentences for the operator
  */
-record PlanPosition(MirroredPlan plan, MirroredTopology topology, Progress progress, Consumer<String> warnings) {
+record PlanPosition(StagedPlan plan, MirroredTopology topology, Progress progress, Consumer<String> warnings) {
 
     /** Refuses unless the sites have the roles that the plan was created for, or roles that one of its stages records. */
     void checkRoles(MirroredState state) throws ApplyFailure {
@@ -74,7 +74,7 @@ record PlanPosition(MirroredPlan plan, MirroredTopology topology, Progress progr
         return planned != null
                 && !state.unreachable().isEmpty()
                 && state.roles()
-                        .filter(live -> MirroredState.BY_AGE.compare(live, planned) >= 0)
+                        .filter(live -> SiteRoles.BY_AGE.compare(live, planned) >= 0)
                         .isEmpty();
     }
 

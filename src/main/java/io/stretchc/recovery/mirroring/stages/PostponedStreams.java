@@ -6,10 +6,10 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ final class PostponedStreams {
     /** Covers the election after the loss of a server. By then, the other streams accept writes. */
     private static final Duration SECOND_PATIENCE = Duration.ofSeconds(20);
 
-    private final MirroredPlan plan;
+    private final StagedPlan plan;
 
     /** Why each stream is left out, as a clause. */
     private final SortedMap<StreamId, String> causes = new TreeMap<>();
@@ -43,7 +43,7 @@ final class PostponedStreams {
     private @Nullable Stage firstAffected;
     private boolean isSecondAttempt;
 
-    PostponedStreams(MirroredPlan plan) {
+    PostponedStreams(StagedPlan plan) {
         this.plan = plan;
     }
 
@@ -62,7 +62,7 @@ final class PostponedStreams {
 
     /** Returns whether streams may wait for this stage before they accept writes. */
     boolean precedesOpening(Stage stage) {
-        return !stage.kind().isSitePlan() && findOpening(stage).isPresent();
+        return !stage.kind().appliesPlan() && findOpening(stage).isPresent();
     }
 
     private Optional<Stage> findOpening(Stage stage) {
@@ -198,7 +198,7 @@ final class PostponedStreams {
     boolean prevents(Stage stage) {
         return !causes.isEmpty()
                 && !isPartOfTakeover(stage)
-                && (stage.kind().isSitePlan()
+                && (stage.kind().appliesPlan()
                         || !stage.roles()
                                 .equals(Objects.requireNonNull(firstAffected).roles()));
     }

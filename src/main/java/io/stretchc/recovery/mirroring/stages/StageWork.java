@@ -5,7 +5,6 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.RoleChanges;
 import io.stretchc.recovery.mirroring.Sites;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.opening.DerivedStreams;
 import io.stretchc.recovery.mirroring.opening.FullObjectStores;
@@ -18,6 +17,7 @@ import io.stretchc.recovery.mirroring.sync.MirrorBarrier;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +56,7 @@ final class StageWork {
     void run(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
         var run = new StageRun(setup, stage, observations, postponed);
         switch (stage.kind()) {
+            case CHANGE_CLUSTER -> throw new IllegalArgumentException("no plan of mirrored clusters has such a stage");
             case CHANGE_SITE -> new SitePlanRun(setup, observations, stage, warnings).apply(run);
             case FENCE -> {
                 observations.discard();

@@ -4,11 +4,11 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 

@@ -4,7 +4,6 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -16,10 +15,6 @@ import java.util.SortedMap;
  */
 public record MirroredState(
         Instant time, SortedMap<SiteName, SiteState> sites, SortedMap<SiteName, String> unreachable) {
-
-    /** Within an epoch, a standby can only go from lost to present. */
-    public static final Comparator<SiteRoles> BY_AGE =
-            Comparator.comparingLong(SiteRoles::epoch).thenComparing(roles -> !roles.isStandbyLost());
 
     public Optional<SiteState> site(SiteName site) {
         return Optional.ofNullable(sites.get(site));
@@ -35,7 +30,7 @@ public record MirroredState(
 
     /** Returns the newest roles that a reachable site has recorded. An unreachable site may have newer ones. */
     public Optional<SiteRoles> roles() {
-        return sites.values().stream().flatMap(site -> site.roles().stream()).max(BY_AGE);
+        return sites.values().stream().flatMap(site -> site.roles().stream()).max(SiteRoles.BY_AGE);
     }
 
     /** Returns whether clients can publish to a stream in both sites. */

@@ -81,6 +81,6 @@ public record SiteState(
         return streams.values().stream()
                 .filter(stream -> stream.id().name().equals(ControlBucket.streamName(site)))
                 .flatMap(bucket -> SiteRoles.fromMetadata(bucket.metadata()).stream())
-                .max(MirroredState.BY_AGE);
+                .max(SiteRoles.BY_AGE);
     }
 }

@@ -16,6 +16,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Map;
@@ -221,5 +222,10 @@ public record SiteStream(
         return consumers.stream()
                 .filter(consumer -> consumer.name().equals(name))
                 .findFirst();
+    }
+
+    /** Returns an outlook that concerns all messages. The stream must have a leader. */
+    public StreamOutlook toOutlook(StreamOutlook.Phase phase, StreamOutlook.Outcome outcome) {
+        return StreamOutlook.of(id(), phase, outcome, stored().messages(), stored().bytes());
     }
 }

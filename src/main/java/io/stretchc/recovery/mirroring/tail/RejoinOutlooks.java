@@ -4,11 +4,11 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.mirroring.StageContext;
-import io.stretchc.recovery.mirroring.StreamOutlook;
 import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public record RejoinOutlooks(StageContext context, StreamHistory history) {
             return Optional.empty();
         }
         if (!declared.isMirrored()) {
-            return Optional.of(StreamOutlook.of(stream, StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.NOT_MIRRORED))
+            return Optional.of(stream.toOutlook(StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.NOT_MIRRORED))
                     .filter(outlook -> stream.acceptsWrites() && outlook.messages() > 0);
         }
         Optional<SiteStream> successor = context.there(declared);
@@ -87,7 +87,7 @@ public record RejoinOutlooks(StageContext context, StreamHistory history) {
         }
         return successor
                 .filter(found -> !former.keepsMessages() && found.stored().messages() > 0)
-                .map(found -> StreamOutlook.of(found, StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.COPIED_AGAIN));
+                .map(found -> found.toOutlook(StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.COPIED_AGAIN));
     }
 
     /** The streams of a site that has just started are still electing their leaders, and a crash can damage them. */

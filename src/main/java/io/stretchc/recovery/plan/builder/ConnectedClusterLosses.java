@@ -67,7 +67,8 @@ public final class ConnectedClusterLosses {
                 plan.warnings(),
                 plan.steps(),
                 plan.accounts(),
-                plan.limits());
+                plan.limits(),
+                plan.leftOut());
     }
 
     private void report() {

@@ -185,6 +185,15 @@ public final class ClusterDiagnosis {
         return new ClusterDiagnosis(new PlanningContext(input, null)).pendingUpgrade();
     }
 
+    /** Returns whether work may be left after a change of the whole topology: an upgrade, or the removal of stale peers. */
+    public static boolean needsMoreThanChange(PlanInput input) {
+        var diagnosis = new ClusterDiagnosis(new PlanningContext(input.withRunningReplacements(), null));
+        PlanningContext context = diagnosis.context;
+        return diagnosis.pendingUpgrade().isPresent()
+                || (!context.sharesMetaGroup()
+                        && !context.declaredVoters().containsAll(context.unreachableMembersOutsideSite()));
+    }
+
     /** Returns the sites whose servers are all among the given ones. */
     List<SiteName> sitesCoveredBy(Collection<ServerName> servers) {
         return context.topology().sites().stream()

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.diagnosis;
 
-import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.cluster.status.membership.OfflineClusters;
 import io.stretchc.cluster.status.membership.ReplacementResolver;
@@ -24,7 +23,6 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StoppedReplicas;
 import io.stretchc.recovery.plan.context.StrandedServer;
-import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.hosts.HostWording;
 import io.stretchc.recovery.repair.PlannedRepair;
 import io.stretchc.recovery.repair.PlannedRepair.Urgency;
@@ -49,7 +47,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Selects the scenario that a cluster needs next, from a {@link ClusterDiagnosis} and an ordered decision table. The
+ * Selects the scenario that a cluster needs next, and so the order of the stages of a plan, from a {@link ClusterDiagnosis} and an ordered decision table. The
  * most urgent rules come first: quorum, then replicas, then servers that return, then changes.
  *
  * <p>The first row whose condition holds and whose action gives an answer decides. An action marked "try" answers only
@@ -94,7 +92,6 @@ import java.util.stream.Stream;
 public final class ScenarioSelector {
 
     private static final String TOPOLOGY_DIFFERS = "The cluster differs from the topology.";
-    private static final int MAX_LISTED_CHANGES = 10;
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), /* undo= */ false);
 
     private record Row(DecisionRule rule, BooleanSupplier condition, Supplier<Optional<Recommendation>> action) {}
@@ -302,23 +299,19 @@ public final class ScenarioSelector {
         return isUpgradeNext ? plan(new Scenario.Upgrade(version.get(), /* direct= */ false)) : change;
     }
 
-    /** Returns a notice with the changes of the topology that a recommended failback leaves to the next plan, if any. */
-    public Optional<String> describeDeferredChanges(Decision decision, String commandArguments) {
-        boolean isFailback =
-                decision.rule() == DecisionRule.SERVERS_REMOVED || decision.rule() == DecisionRule.SERVERS_ABSENT;
-        List<ServerName> lost = removedServers(decision);
-        if (!isFailback || !(planChangeOrUpgrade(lost) instanceof PlanResult.Planned change)) {
-            return Optional.empty();
+    /** Applies the decision table to a cluster after earlier stages. Only the operator answers a question, or revives a cluster. */
+    public PlanResult planLaterStage() {
+        Decision decision = decide();
+        if (decision.recommendation() instanceof Proposal proposal) {
+            return decision.rule() == DecisionRule.CLUSTER_OFFLINE
+                            && proposal.plan().scenario().keepStores()
+                    ? new PlanResult.NothingToDo(proposal.reason())
+                    : proposal.result();
         }
-        List<String> titles = listChanges(change.plan());
-        if (titles.isEmpty()) {
-            return Optional.empty();
-        }
-        String command = SuggestedCommands.PLAN_COMMAND + "--lost "
-                + DisplayedArgument.quote(scopeOf(lost).text()) + " " + commandArguments;
-        return Optional.of("The failback defers these changes to the next plan: "
-                + Messages.joinAbbreviated(titles, MAX_LISTED_CHANGES, MAX_LISTED_CHANGES)
-                + ".\nTo make them now and stay failed over, run: " + command);
+        return decision.recommendation() instanceof PlanResult result
+                ? result
+                : new PlanResult.Refused(List.of(Refusal.of(
+                        Reason.SURVIVORS_MISSING, "%s [is|are] unreachable.", diagnosis.unreachablePeers())));
     }
 
     private PlanResult planPermanentLoss(SiteName scope) {

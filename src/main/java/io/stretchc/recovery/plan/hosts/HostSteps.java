@@ -55,6 +55,16 @@ public record HostSteps(
                 .orElse(result);
     }
 
+    /** Does the same for a stage that follows others. These may start a server that the inventory has as lost, so it fences none. */
+    public PlanResult.Planned addToLaterStage(PlanResult.Planned planned) {
+        PlanResult.Planned complete = addTo(planned);
+        Plan plan = complete.plan();
+        List<Step> steps = plan.steps().stream()
+                .filter(step -> step.action().fencedServers().isEmpty())
+                .toList();
+        return new PlanResult.Planned(with(plan, plan.scenario(), steps), complete.warnings());
+    }
+
     private Plan addSteps(Plan plan) {
         List<Step> original = plan.steps();
         int firstChange = (int)
@@ -224,7 +234,7 @@ public record HostSteps(
 
     /** Plans for an outage or for a part of the cluster change no more than they must. */
     private static boolean coversAllHosts(Scenario scenario) {
-        return (scenario.changesTopology() && !scenario.partial())
+        return scenario.changesEntireTopology()
                 || scenario instanceof Scenario.Upgrade
                 || scenario instanceof Scenario.Restore
                 || scenario instanceof Scenario.UpdateHosts;
@@ -290,6 +300,7 @@ public record HostSteps(
                 plan.warnings(),
                 List.copyOf(steps),
                 plan.accounts(),
-                plan.limits());
+                plan.limits(),
+                plan.leftOut());
     }
 }

@@ -187,7 +187,7 @@ public final class ReplanningEngine {
     /** Returns the successor that continues after a failure, or throws what the operator must know. */
     private Plan planAfter(ApplyFailure failure, Engine engine, @Nullable StepId pauseAfter) throws ApplyFailure {
         Step failed = failure.step();
-        if (failed == null || successorsLeft == 0 || !isAvoidable(failure, failed)) {
+        if (failed == null || successorsLeft <= 0 || !isAvoidable(failure, failed)) {
             throw failure;
         }
         engine.awaitCallsInFlight();

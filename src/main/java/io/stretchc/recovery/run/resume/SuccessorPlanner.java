@@ -267,7 +267,8 @@ public final class SuccessorPlanner {
                 rest.warnings(),
                 withPendingPersistence(withHostSteps(rest, current, pending), pending),
                 withEarlierTasks(rest, current),
-                approved.limits());
+                approved.limits(),
+                approved.leftOut());
     }
 
     /**

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.recovery.mirroring.ModelOperator;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.stages.Stage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

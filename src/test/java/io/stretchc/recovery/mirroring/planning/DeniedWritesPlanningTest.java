@@ -14,10 +14,8 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.SitePlanner;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.mirroring.simulate.ModelSites;
 import io.stretchc.recovery.mirroring.simulate.SimulatedSites;
 import io.stretchc.recovery.mirroring.simulate.SimulatedStream;
@@ -26,6 +24,8 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.hosts.HostSteps;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.HostAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.HashSet;
@@ -104,7 +104,7 @@ class DeniedWritesPlanningTest {
         run(EAST);
         denying.add(EAST);
 
-        MirroredPlan plan = planned(MirroredPlanner.planWithout(WEST, input()));
+        StagedPlan plan = planned(MirroredPlanner.planWithout(WEST, input()));
 
         assertThat(plan.sitesToAttest()).containsExactly(WEST);
         assertThat(plan.stages())
@@ -143,7 +143,7 @@ class DeniedWritesPlanningTest {
                 sites);
     }
 
-    private static MirroredPlan planned(MirroredPlanResult result) {
+    private static StagedPlan planned(MirroredPlanResult result) {
         assertThat(result).isInstanceOf(MirroredPlanResult.Planned.class);
         return ((MirroredPlanResult.Planned) result).plan();
     }

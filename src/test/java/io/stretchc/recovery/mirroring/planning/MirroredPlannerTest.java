@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.ModelOperator;
 import io.stretchc.recovery.mirroring.Situation;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -268,7 +268,7 @@ class MirroredPlannerTest {
         if (result instanceof MirroredPlanResult.Refused refused) {
             return refused.reasons().get(0).reason().name();
         }
-        MirroredPlan plan = ((MirroredPlanResult.Planned) result).plan();
+        StagedPlan plan = ((MirroredPlanResult.Planned) result).plan();
         return Stream.concat(
                         Stream.of(plan.operation().name()),
                         plan.stages().stream().map(stage -> stage.kind().idPrefix() + "-" + stage.site()))

@@ -1,10 +1,9 @@
-package io.stretchc.render.mirroring;
+package io.stretchc.render.stages;
 
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.render.PlanView;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
 import io.stretchc.render.TextPlan;
@@ -13,36 +12,39 @@ import io.stretchc.render.plan.PlanSummary;
 import java.util.List;
 import java.util.Locale;
 
-/** Renders a plan for mirrored clusters as plain text. The plans of single sites appear as they do by themselves. */
-public final class TextMirroredPlan {
+/** Renders a plan with stages as plain text. The plans of its stages appear as they do by themselves. */
+public final class TextStagedPlan {
     private static final String INDENT = "  ";
 
-    private final MirroredPlanView view;
+    private final StagedPlanView view;
     private final Screen screen;
     private final TextPlan.StepDetail detail;
     private final TextLines text = new TextLines();
 
-    private TextMirroredPlan(MirroredPlanView view, Screen screen, TextPlan.StepDetail detail) {
+    private TextStagedPlan(StagedPlanView view, Screen screen, TextPlan.StepDetail detail) {
         this.view = view;
         this.screen = screen;
         this.detail = detail;
     }
 
-    public static String render(MirroredPlanView view, Screen screen, TextPlan.StepDetail detail) {
+    public static String render(StagedPlanView view, Screen screen, TextPlan.StepDetail detail) {
         return view.plan().isEmpty()
                 ? "No changes. The mirrored clusters match the topology.\n"
-                : new TextMirroredPlan(view, screen, detail).render();
+                : new TextStagedPlan(view, screen, detail).render();
     }
 
     private String render() {
-        MirroredPlan plan = view.plan();
+        StagedPlan plan = view.plan();
         text.add("Plan: " + Messages.escapeControls(plan.title()) + ".\n\n");
         text.add(screen.newTable()
-                .addRow("Clusters:", Messages.escapeControls(plan.cluster()))
+                .addRow(view.nameOfClusters() + ":", Messages.escapeControls(plan.cluster()))
                 .addRow("Plan ID:", screen.isTerminal() ? Plan.shortId(view.id()) : view.id())
                 .render(INDENT));
+        plan.findLeftOut()
+                .ifPresent(leftOut ->
+                        text.add(screen.wrapParagraph(INDENT, INDENT, Messages.escapeControls(leftOut.describe()))));
         addStages();
-        plan.stages().forEach(this::addSitePlan);
+        plan.stages().forEach(this::addPlan);
         OutlookTable.allOf(plan).forEach(this::addOutlooks);
         List<String> consumers = view.describeConsumers();
         addList("Consumers", consumers.stream().limit(maxRows()).toList());
@@ -62,18 +64,20 @@ public final class TextMirroredPlan {
             String id = detail == TextPlan.StepDetail.COUNT
                     ? ""
                     : stages.get(i).id().text();
-            table.addRow((i + 1) + ".", Messages.escapeControls(MirroredPlanView.describe(stages.get(i))), id);
+            table.addRow((i + 1) + ".", Messages.escapeControls(view.describe(stages.get(i))), id);
         }
         text.add("\nStages\n" + table.render(INDENT));
     }
 
-    private void addSitePlan(Stage stage) {
-        Plan plan = MirroredPlanView.findShownPlan(stage).orElse(null);
+    private void addPlan(Stage stage) {
+        Plan plan = StagedPlanView.findShownPlan(stage).orElse(null);
         if (plan != null) {
             var narrower = new Screen(screen.isTerminal() ? screen.columns() - INDENT.length() : 0, screen.colour());
-            String rendered = TextPlan.render(new PlanView(plan, view.id(), ""), narrower, detail);
-            text.add("\nStage " + (view.plan().stages().indexOf(stage) + 1) + ", in site "
-                    + Messages.escapeControls(stage.site().text()) + "\n");
+            String rendered = TextPlan.renderStage(plan, narrower, detail);
+            String site = stage.siteView() == null
+                    ? ""
+                    : ", in site " + Messages.escapeControls(stage.site().text());
+            text.add("\nStage " + (view.plan().stages().indexOf(stage) + 1) + site + "\n");
             rendered.lines().forEach(line -> text.add((line.isEmpty() ? "" : INDENT + line) + "\n"));
         }
     }

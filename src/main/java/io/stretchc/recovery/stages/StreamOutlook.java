@@ -1,8 +1,7 @@
-package io.stretchc.recovery.mirroring;
+package io.stretchc.recovery.stages;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Stored;
-import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
@@ -102,16 +101,8 @@ public record StreamOutlook(
         return new StreamOutlook(stream, Phase.FAILOVER, outcome, 0, null, 0, 0, List.of());
     }
 
-    /** Creates an outlook that concerns all messages of a stream that has a leader. */
-    public static StreamOutlook of(SiteStream stream, Phase phase, Outcome outcome) {
-        return new StreamOutlook(
-                stream.id(),
-                phase,
-                outcome,
-                0,
-                null,
-                stream.stored().messages(),
-                stream.stored().bytes(),
-                List.of());
+    /** Creates an outlook that concerns all messages of a stream. */
+    public static StreamOutlook of(StreamId stream, Phase phase, Outcome outcome, long messages, long bytes) {
+        return new StreamOutlook(stream, phase, outcome, 0, null, messages, bytes, List.of());
     }
 }

@@ -1,11 +1,11 @@
-package io.stretchc.render.mirroring;
+package io.stretchc.render.stages;
 
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
-import io.stretchc.recovery.mirroring.StreamOutlook;
 import io.stretchc.recovery.mirroring.state.SavedTail;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.StreamOutlook;
 import io.stretchc.render.ByteSizes;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,14 +26,14 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
             "Messages, keys and objects that were deleted or purged since the last checkpoint can reappear.";
 
     /** Returns the tables that have rows, in the order of their phases. */
-    static List<OutlookTable> allOf(MirroredPlan plan) {
+    static List<OutlookTable> allOf(StagedPlan plan) {
         return Arrays.stream(StreamOutlook.Phase.values())
                 .filter(phase -> plan.outlooks().stream().anyMatch(outlook -> outlook.phase() == phase))
                 .map(phase -> of(phase, plan))
                 .toList();
     }
 
-    private static OutlookTable of(StreamOutlook.Phase phase, MirroredPlan plan) {
+    private static OutlookTable of(StreamOutlook.Phase phase, StagedPlan plan) {
         Stream<StreamOutlook> outlooks = plan.outlooks().stream()
                 .filter(outlook -> outlook.phase() == phase)
                 .sorted(Comparator.comparingLong(StreamOutlook::messages).reversed());

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.mirroring;
+package io.stretchc.recovery.stages;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.mirroring.SiteRoles;
@@ -9,27 +9,41 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StepId;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stage of a {@link MirroredPlan}.
+ * One stage of a {@link StagedPlan}.
  *
- * @param view its site, the roles that it works towards, and the streams that it leaves alone
- * @param plan for {@link Kind#CHANGE_SITE} and {@link Kind#FENCE}, the plan of that cluster. It is null for a site that an
+ * @param siteView with mirrored clusters, its site, the roles that it works towards, and the streams that it leaves alone
+ * @param plan for the kinds that {@linkplain Kind#appliesPlan apply one}, the plan of one cluster. It is null for a site that an
  *     earlier stage starts; that plan is created later, and may have no irreversible step
+ * @param isForecast whether the plan was created for the state that earlier stages are to leave. It then only sets the limits of
+ *     the approval, and its steps are planned again when the stage begins
  */
 public record Stage(
         @JsonProperty("id") @Stored(pattern = "[A-Za-z0-9_.~-]+")
         StepId id,
 
         @JsonProperty("kind") Kind kind,
-        @JsonProperty("view") SiteView view,
+
+        @JsonProperty("view") @Stored(optional = true) @Nullable
+        SiteView siteView,
 
         @JsonProperty("plan") @Stored(optional = true) @Nullable
-        Plan plan) {
+        Plan plan,
+
+        @JsonProperty("forecast") @Stored(optional = true) boolean isForecast) {
+
+    /** Creates a stage of mirrored clusters whose plan, if it has one, was created from an observation. */
+    public Stage(StepId id, Kind kind, SiteView view, @Nullable Plan plan) {
+        this(id, kind, view, plan, /* isForecast= */ false);
+    }
 
     /** What a stage does. */
     public enum Kind {
+        @JsonProperty("change_cluster")
+        CHANGE_CLUSTER("Change the cluster"),
         @JsonProperty("change_site")
         CHANGE_SITE("Change the cluster in site %s"),
         @JsonProperty("check_link")
@@ -68,8 +82,8 @@ public record Stage(
         }
 
         /** Returns whether such a stage applies the ordinary plan of one cluster. */
-        public boolean isSitePlan() {
-            return this == CHANGE_SITE || this == FENCE;
+        public boolean appliesPlan() {
+            return this == CHANGE_CLUSTER || this == CHANGE_SITE || this == FENCE;
         }
 
         /** Returns the beginning of the ids of such stages. */
@@ -78,18 +92,30 @@ public record Stage(
         }
     }
 
+    /** Returns the view of a stage of mirrored clusters. */
+    public SiteView view() {
+        return Objects.requireNonNull(siteView);
+    }
+
     public SiteName site() {
-        return view.site();
+        return view().site();
     }
 
     /** Returns the roles of a stage that changes streams. */
     public SiteRoles roles() {
-        return Objects.requireNonNull(view.roles());
+        return Objects.requireNonNull(view().roles());
     }
 
-    /** Returns the title. The name of the site in it is not escaped. */
+    Optional<SiteRoles> findRoles() {
+        return Optional.ofNullable(siteView).map(SiteView::roles);
+    }
+
+    /** Returns the title. The names in it are not escaped. */
     public String title() {
-        if (kind == Kind.CHANGE_SITE && view.deniesWrites()) {
+        if (siteView == null) {
+            return plan == null ? kind.title : plan.title();
+        }
+        if (kind == Kind.CHANGE_SITE && siteView.deniesWrites()) {
             return "Start the servers in site " + site() + ", with writes denied";
         }
         return kind.title.replace("%s", site().text());

@@ -1,7 +1,5 @@
-package io.stretchc.application.plan;
+package io.stretchc.application.session;
 
-import io.stretchc.application.session.Console;
-import io.stretchc.application.session.Resources;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.compiler.compile.ConfigCompiler;

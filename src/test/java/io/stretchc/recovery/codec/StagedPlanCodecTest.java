@@ -1,4 +1,4 @@
-package io.stretchc.recovery.mirroring.codec;
+package io.stretchc.recovery.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stretchc.codec.FormatException;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.json.JsonText;
-import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.Situation;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,17 +18,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class MirroredPlanCodecTest {
+class StagedPlanCodecTest {
     private static final int LIMIT = 1 << 20;
 
     @ParameterizedTest
     @EnumSource
     void planSurvivesItsFileAndAlwaysHasTheSameBytes(Situation situation) throws StretchcException, IOException {
-        MirroredPlan plan = situation.createPlan();
-        PlanCodec.Encoded encoded = MirroredPlanCodec.encode(plan);
+        StagedPlan plan = situation.createPlan();
+        PlanCodec.Encoded encoded = StagedPlanCodec.encode(plan);
 
-        assertThat(read(encoded.yaml())).isEqualTo(new MirroredPlanCodec.Saved(plan, encoded.id()));
-        assertThat(MirroredPlanCodec.encode(situation.createPlan())).isEqualTo(encoded);
+        assertThat(read(encoded.yaml())).isEqualTo(new StagedPlanCodec.Saved(plan, encoded.id()));
+        assertThat(StagedPlanCodec.encode(situation.createPlan())).isEqualTo(encoded);
     }
 
     @ParameterizedTest
@@ -37,7 +36,7 @@ class MirroredPlanCodecTest {
     void jsonTellsPipelinesWhetherTheTopologyIsDeployed(Situation situation) throws StretchcException, IOException {
         String yaml = encode(situation);
 
-        String json = MirroredPlanCodec.json(read(yaml));
+        String json = StagedPlanCodec.json(read(yaml));
 
         assertThat(JsonText.parseOrMissing(json).at("/kind").asText())
                 .isEqualTo(situation.name().startsWith("FAILOVER") ? "partial" : "converge");
@@ -66,7 +65,7 @@ class MirroredPlanCodecTest {
 
         assertThatThrownBy(() -> read(yaml.stripTrailing())).isInstanceOf(FormatException.class);
         assertThatThrownBy(() -> read("")).isInstanceOf(FormatException.class);
-        assertThatThrownBy(() -> MirroredPlanCodec.read(streamOf(yaml), yaml.length() / 2))
+        assertThatThrownBy(() -> StagedPlanCodec.read(streamOf(yaml), yaml.length() / 2))
                 .isInstanceOf(FormatException.class);
     }
 
@@ -75,9 +74,9 @@ class MirroredPlanCodecTest {
         String yaml = encode(Situation.SWITCHOVER);
         InputStream in = streamOf(yaml);
 
-        assertThat(MirroredPlanCodec.isAtStartOf(in)).isTrue();
+        assertThat(StagedPlanCodec.isAtStartOf(in)).isTrue();
         assertThat(in).hasContent(yaml);
-        assertThat(MirroredPlanCodec.isAtStartOf(streamOf(yaml.replace("format: 4", "format: 3"))))
+        assertThat(StagedPlanCodec.isAtStartOf(streamOf(yaml.replace("format: 4", "format: 3"))))
                 .isFalse();
     }
 
@@ -86,11 +85,11 @@ class MirroredPlanCodecTest {
     }
 
     private static String encode(Situation situation) throws StretchcException {
-        return MirroredPlanCodec.encode(situation.createPlan()).yaml();
+        return StagedPlanCodec.encode(situation.createPlan()).yaml();
     }
 
-    private static MirroredPlanCodec.Saved read(String yaml) throws IOException {
-        return MirroredPlanCodec.read(streamOf(yaml), LIMIT);
+    private static StagedPlanCodec.Saved read(String yaml) throws IOException {
+        return StagedPlanCodec.read(streamOf(yaml), LIMIT);
     }
 
     private static InputStream streamOf(String text) {

@@ -1,27 +1,32 @@
-package io.stretchc.recovery.mirroring;
+package io.stretchc.recovery.stages;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
-import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.StepId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered stages of an operation on mirrored clusters. It is the content of a plan file.
+ * The ordered stages of an operation, under one approval. It is the content of a plan file. Mirrored clusters always have
+ * such a plan, and one cluster if a single {@link Plan} cannot do all the work.
  *
- * @param cluster the declared name, which both clusters have in theirs
+ * @param cluster the declared name, which both mirrored clusters have in theirs
  * @param roles the roles that the sites had recorded; null if the reachable sites had none
  * @param lostSite the site whose loss the operator must attest; null if there is none
  * @param consumersAtRisk those whose positions a switchover cannot copy, as {@code ACCOUNT/STREAM/CONSUMER}
  * @param defersChanges whether the plan of a site was refused, so that its changes need another plan
+ * @param leftOut what the stages of one cluster cannot do; null if they do everything
  */
-public record MirroredPlan(
+public record StagedPlan(
         @JsonProperty("operation") Operation operation,
         @JsonProperty("cluster") String cluster,
         @JsonProperty("topology") Plan.Source topology,
@@ -40,20 +45,55 @@ public record MirroredPlan(
         List<String> consumersAtRisk,
 
         @JsonProperty("defers_changes") @Stored(optional = true)
-        boolean defersChanges) {
+        boolean defersChanges,
 
-    public MirroredPlan {
+        @JsonProperty("left_out") @Stored(optional = true) @Nullable
+        LeftOut leftOut) {
+
+    public StagedPlan {
         for (Stage stage : stages) {
-            if (stage.kind().isSitePlan()
-                    ? stage.kind() == Stage.Kind.FENCE && stage.plan() == null
-                    : stage.view().roles() == null) {
+            if (!isComplete(stage, operation)) {
                 throw new IllegalArgumentException("a stage lacks its roles or its plan");
             }
         }
     }
 
+    private static boolean isComplete(Stage stage, Operation operation) {
+        if (operation == Operation.CONVERGE) {
+            return stage.kind() == Stage.Kind.CHANGE_CLUSTER && stage.siteView() == null && stage.plan() != null;
+        }
+        if (stage.siteView() == null || stage.kind() == Stage.Kind.CHANGE_CLUSTER) {
+            return false;
+        }
+        return stage.kind().appliesPlan()
+                ? stage.kind() != Stage.Kind.FENCE || stage.plan() != null
+                : stage.findRoles().isPresent();
+    }
+
+    /** Creates the plan for one cluster. All plans but the first were created from forecasts. */
+    public static StagedPlan ofCluster(List<Plan> plans, @Nullable LeftOut leftOut) {
+        var stages = new ArrayList<Stage>();
+        for (Plan plan : plans) {
+            var id = new StepId("stage-" + (stages.size() + 1));
+            stages.add(new Stage(id, Stage.Kind.CHANGE_CLUSTER, null, plan, /* isForecast= */ !stages.isEmpty()));
+        }
+        Plan first = plans.get(0);
+        return new StagedPlan(
+                Operation.CONVERGE,
+                first.cluster(),
+                first.topology(),
+                /* roles= */ null,
+                /* lostSite= */ null,
+                List.of(),
+                List.of(),
+                stages,
+                List.of(),
+                /* defersChanges= */ false,
+                leftOut);
+    }
+
     /** Creates a plan that puts no consumer at risk, and defers nothing. */
-    public MirroredPlan(
+    public StagedPlan(
             Operation operation,
             String cluster,
             Plan.Source topology,
@@ -72,11 +112,15 @@ public record MirroredPlan(
                 warnings,
                 stages,
                 List.of(),
-                /* defersChanges= */ false);
+                /* defersChanges= */ false,
+                /* leftOut= */ null);
     }
 
     /** What a plan is for. */
     public enum Operation {
+        /** Everything that one cluster needs to match its topology. All other operations are for mirrored clusters. */
+        @JsonProperty("converge")
+        CONVERGE,
         /** A deployment, a change or a start of servers. The roles stay. */
         @JsonProperty("change")
         CHANGE,
@@ -89,19 +133,42 @@ public record MirroredPlan(
         FAILBACK
     }
 
+    public boolean isMirrored() {
+        return operation != Operation.CONVERGE;
+    }
+
+    /** Returns the plans that the stages contain. */
+    public List<Plan> plans() {
+        return stages.stream().flatMap(stage -> Stream.ofNullable(stage.plan())).toList();
+    }
+
+    /** Returns the number and the title of a stage, for the output of a run. */
+    public String labelOf(Stage stage) {
+        return "Stage " + (stages.indexOf(stage) + 1) + "/" + stages.size() + ": "
+                + Messages.escapeControls(stage.title());
+    }
+
+    /** Returns what the topology may still need afterwards. */
+    public Optional<LeftOut> findLeftOut() {
+        return isMirrored() && !isEmpty() && !deploysTopology()
+                ? Optional.of(LeftOut.ANY_EDITS)
+                : Optional.ofNullable(leftOut);
+    }
+
     public boolean isEmpty() {
         return stages.isEmpty();
     }
 
     /** Returns the roles after the last stage; empty if the plan only starts or changes servers. */
     public Optional<SiteRoles> finalRoles() {
-        return stages.stream()
-                .flatMap(stage -> Stream.ofNullable(stage.view().roles()))
-                .max(MirroredState.BY_AGE);
+        return stages.stream().flatMap(stage -> stage.findRoles().stream()).max(SiteRoles.BY_AGE);
     }
 
-    /** Returns whether both sites have the whole topology afterwards, so that its revision counts as deployed. */
+    /** Returns whether all sites have the whole topology afterwards, so that its revision counts as deployed. */
     public boolean deploysTopology() {
+        if (!isMirrored()) {
+            return leftOut == null;
+        }
         SiteRoles last = isEmpty() ? roles : finalRoles().orElse(null);
         boolean reachesBothSites = last == null ? isEmpty() : !last.isStandbyLost();
         return reachesBothSites
@@ -111,19 +178,18 @@ public record MirroredPlan(
                         .filter(stage -> !stage.view().deniesWrites())
                         .flatMap(stage -> Stream.ofNullable(stage.plan()))
                         .map(Plan::scenario)
-                        .allMatch(MirroredPlan::deploysTopology);
+                        .allMatch(StagedPlan::deploysTopology);
     }
 
     private static boolean deploysTopology(Scenario scenario) {
-        return scenario instanceof Scenario.Start start
-                ? start.isFirstDeployment()
-                : scenario.changesTopology() && !scenario.partial();
+        return scenario instanceof Scenario.Start start ? start.isFirstDeployment() : scenario.changesEntireTopology();
     }
 
     /** Returns the headline. Names are not escaped. */
     public String title() {
         String primary = finalRoles().map(last -> last.primary().text()).orElse("");
         return switch (operation) {
+            case CONVERGE -> "Apply the topology to the cluster, in " + stages.size() + " stages";
             case CHANGE -> "Change the mirrored clusters to match the topology";
             case SWITCHOVER -> "Switch over to site " + primary;
             case FAILOVER -> "Fail over from site " + lostSite + " to site " + primary;
@@ -146,10 +212,7 @@ public record MirroredPlan(
     /** Returns the sites and servers whose loss the operator must confirm. */
     public List<SiteName> sitesToAttest() {
         return Stream.concat(
-                        Stream.ofNullable(lostSite),
-                        stages.stream()
-                                .flatMap(stage -> Stream.ofNullable(stage.plan()))
-                                .flatMap(plan -> plan.sitesToAttest().stream()))
+                        Stream.ofNullable(lostSite), plans().stream().flatMap(plan -> plan.sitesToAttest().stream()))
                 .distinct()
                 .toList();
     }

@@ -1,37 +1,37 @@
-package io.stretchc.render.mirroring;
+package io.stretchc.render.stages;
 
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.render.Markdown;
-import io.stretchc.render.PlanView;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextPlan;
 import java.util.List;
 
-/** Renders a plan for mirrored clusters as GitHub-flavoured Markdown for its approver. */
-public final class MarkdownMirroredPlan {
-    private MarkdownMirroredPlan() {}
+/** Renders a plan with stages as GitHub-flavoured Markdown for its approver. */
+public final class MarkdownStagedPlan {
+    private MarkdownStagedPlan() {}
 
-    public static String render(MirroredPlanView view) {
-        MirroredPlan plan = view.plan();
+    public static String render(StagedPlanView view) {
+        StagedPlan plan = view.plan();
         if (plan.isEmpty()) {
             return "No changes. The mirrored clusters match the topology.\n";
         }
         var text = new StringBuilder("# " + Markdown.escapeName(plan.title()) + "\n\n");
-        text.append(
-                "Clusters: " + Markdown.escapeName(plan.cluster()) + ". Plan ID: `" + view.id() + "`\n\n## Stages\n\n");
+        text.append(view.nameOfClusters() + ": " + Markdown.escapeName(plan.cluster()) + ". Plan ID: `" + view.id()
+                + "`\n");
+        plan.findLeftOut().ifPresent(leftOut -> text.append("\n" + Markdown.escapeSentence(leftOut.describe()) + "\n"));
+        text.append("\n## Stages\n\n");
         for (int i = 0; i < plan.stages().size(); i++) {
             text.append((i + 1) + ". "
-                    + Markdown.escapeName(
-                            MirroredPlanView.describe(plan.stages().get(i))) + "\n");
+                    + Markdown.escapeName(view.describe(plan.stages().get(i))) + "\n");
         }
         OutlookTable.allOf(plan).forEach(table -> appendTable(text, table));
         appendList(text, "Consumers", view.describeConsumers());
         appendList(text, "Warnings", plan.warnings());
         appendList(text, "Limits of the approval", new ApprovalRules(plan).describe());
-        plan.stages().forEach(stage -> appendSitePlan(text, stage, view));
+        plan.stages().forEach(stage -> appendPlan(text, stage));
         if (view.file().isEmpty()) {
             return text.toString();
         }
@@ -56,11 +56,10 @@ public final class MarkdownMirroredPlan {
         }
     }
 
-    private static void appendSitePlan(StringBuilder text, Stage stage, MirroredPlanView view) {
-        Plan plan = MirroredPlanView.findShownPlan(stage).orElse(null);
+    private static void appendPlan(StringBuilder text, Stage stage) {
+        Plan plan = StagedPlanView.findShownPlan(stage).orElse(null);
         if (plan != null) {
-            String rendered =
-                    TextPlan.render(new PlanView(plan, view.id(), ""), Screen.FILE, TextPlan.StepDetail.TITLES);
+            String rendered = TextPlan.renderStage(plan, Screen.FILE, TextPlan.StepDetail.TITLES);
             String fence = Markdown.fenceFor(rendered.lines().toList());
             text.append(
                     "\n## " + Markdown.escapeName(stage.title()) + "\n\n" + fence + "text\n" + rendered + fence + "\n");

@@ -1,17 +1,17 @@
-package io.stretchc.render.mirroring;
+package io.stretchc.render.stages;
 
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** States what the approval of a plan covers, since the steps of its stages are only known when they run. */
-record ApprovalRules(MirroredPlan plan) {
+record ApprovalRules(StagedPlan plan) {
 
-    /** Returns the rules as sentences; none for a plan that only changes the two clusters and their mirrors. */
+    /** Returns the rules as sentences. */
     List<String> describe() {
         var rules = new ArrayList<String>();
         List<Stage> stages = plan.stages();
@@ -22,6 +22,11 @@ record ApprovalRules(MirroredPlan plan) {
             rules.add("""
                     Each stage finds its steps when it runs, so the numbers in this plan can still change. The plan is \
                     refused if anything else changes the roles of the sites.""");
+        }
+        if (stages.stream().anyMatch(Stage::isForecast)) {
+            rules.add("""
+                    A stage that follows another in the same cluster is planned again when it begins. `apply` stops if it \
+                    would add an irreversible step, a risk or a new value.""");
         }
         return rules;
     }

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.mirroring.codec;
+package io.stretchc.recovery.codec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.CanonicalYamlReader;
@@ -8,25 +8,24 @@ import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.LineReader;
 import io.stretchc.codec.RecordMapper;
 import io.stretchc.platform.system.BoundedInput;
-import io.stretchc.recovery.codec.PlanCodec;
-import io.stretchc.recovery.codec.PlanFormat;
-import io.stretchc.recovery.mirroring.MirroredPlan;
-import io.stretchc.recovery.mirroring.Stage;
-import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * Reads and writes the plan files of mirrored clusters; see {@code schema/mirrored-plan.schema.json}. They have the header
- * of other plans, with a format number that earlier versions refuse.
+ * Reads and writes the files of plans with stages; see {@code schema/mirrored-plan.schema.json}. They have the header of other
+ * plans, with a format number that earlier versions refuse.
  */
-public final class MirroredPlanCodec {
-    public static final int FORMAT = 4;
+public final class StagedPlanCodec {
+    /** The format of a plan in which no stage was planned from a forecast. */
+    public static final int FORMAT_WITHOUT_FORECASTS = 4;
+
+    public static final int FORMAT = PlanFormat.NEWEST;
 
     /** The kind of a plan that deploys the whole topology, as for one cluster. */
     public static final String CONVERGE = "converge";
@@ -38,24 +37,28 @@ public final class MirroredPlanCodec {
     private static final int HEADER_BYTES = 256;
 
     /** A valid plan, with the id of its file. */
-    public record Saved(MirroredPlan plan, String id) {}
+    public record Saved(StagedPlan plan, String id) {}
 
-    private MirroredPlanCodec() {}
+    private StagedPlanCodec() {}
 
-    public static PlanCodec.Encoded encode(MirroredPlan plan) {
+    public static PlanCodec.Encoded encode(StagedPlan plan) {
         var body = new ByteArrayOutputStream();
         String id = PlanFormat.writeRecord(plan, body);
-        return new PlanCodec.Encoded(id, PlanFormat.header(FORMAT, id) + body.toString(StandardCharsets.UTF_8));
+        return new PlanCodec.Encoded(id, PlanFormat.header(formatOf(plan), id) + body.toString(StandardCharsets.UTF_8));
+    }
+
+    private static int formatOf(StagedPlan plan) {
+        return plan.isMirrored() && plan.stages().stream().noneMatch(Stage::isForecast)
+                ? FORMAT_WITHOUT_FORECASTS
+                : FORMAT;
     }
 
     /** Formats the plan as JSON, with the keys of the YAML file, and the {@code kind} that pipelines read. */
     public static String json(Saved saved) {
-        ObjectNode tree = PlanFormat.recordToTree(saved.plan(), FORMAT, saved.id());
+        ObjectNode tree = PlanFormat.recordToTree(saved.plan(), formatOf(saved.plan()), saved.id());
         tree.put("kind", saved.plan().deploysTopology() ? CONVERGE : PARTIAL);
-        List<Plan> sitePlans = saved.plan().stages().stream()
-                .flatMap(stage -> Stream.ofNullable(stage.plan()))
-                .toList();
-        return PlanFormat.toJson(PlanFormat.withRepairs(tree, sitePlans));
+        saved.plan().findLeftOut().ifPresent(leftOut -> PlanFormat.putLeftOut(tree, leftOut));
+        return PlanFormat.toJson(PlanFormat.withRepairs(tree, saved.plan().plans()));
     }
 
     /** Returns whether a stream that supports marks begins with such a plan. It is left where it was. */
@@ -67,7 +70,8 @@ public final class MirroredPlanCodec {
                 .toList();
         in.reset();
         return start.size() == 4
-                && start.get(1).equals("format: " + FORMAT)
+                && List.of("format: " + FORMAT_WITHOUT_FORECASTS, "format: " + FORMAT)
+                        .contains(start.get(1))
                 && start.get(3).startsWith("operation:");
     }
 
@@ -82,7 +86,7 @@ public final class MirroredPlanCodec {
             }
             lines.add(line);
         }
-        MirroredPlan plan = MAPPER.read(CanonicalYamlReader.read(lines), MirroredPlan.class);
+        StagedPlan plan = MAPPER.read(CanonicalYamlReader.read(lines), StagedPlan.class);
         for (Stage stage : plan.stages()) {
             if (stage.plan() != null) {
                 PlanFormat.validateSteps(stage.plan());

@@ -1,0 +1,218 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.Consent;
+import io.stretchc.recovery.run.Engine;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.run.StageLog;
+import io.stretchc.recovery.steps.StepId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the stages of a plan to one cluster, each as a {@link StagePlanRun}, which takes the lock and verifies its result. */
+public final class StagedApply implements ApplyTarget {
+    private final ApplyRun.Context context;
+    private final Console console;
+    private final ApplyOptions options;
+    private final JournalFile journal;
+    private final ApplicableStages saved;
+    private final StagedPlan plan;
+    private final boolean isResumed;
+    private final PlanTopology source;
+    private final StageLog log;
+    private boolean hasBegun;
+
+    public StagedApply(ApplyRun.Context context, ApplicableStages saved) throws ApplyFailure, CredentialsException {
+        this.context = context;
+        this.console = context.console();
+        this.options = context.options();
+        this.journal = context.journal();
+        this.saved = saved;
+        this.plan = saved.plan();
+        this.isResumed = journal.progress.hasAnyCall();
+        this.hasBegun = isResumed;
+        this.source = new PlanTopology(console, options, plan.topology(), plan.cluster(), () -> hasBegun);
+        this.log = new StageLog(plan, journal::write, console.clock(), console);
+        source.find(this::read, this::formatReplanCommand);
+    }
+
+    private Optional<PlanTopology.Candidate<LiveTopology>> read(Path file) {
+        LiveTopology topology = LiveTopology.load(file.toString(), console);
+        return Optional.of(new PlanTopology.Candidate<>(
+                topology, topology.topology().backbone().name(), topology.hash()));
+    }
+
+    private String formatReplanCommand(Path topology) {
+        return " If you used `--from` or `--lost`, add it again."
+                + new PlanCommandLine(options, topology, hasBegun).format(List.of());
+    }
+
+    @Override
+    public Approvable approvable() {
+        return saved;
+    }
+
+    @Override
+    public PlanTopology topologySource() {
+        return source;
+    }
+
+    /** The plan of each stage chooses its own driver, and asks for the store backups that it needs. */
+    @Override
+    public BooleanSupplier chooseDriver() {
+        return () -> true;
+    }
+
+    /** The first stage makes its own checks before it changes anything. */
+    @Override
+    public Optional<String> check() throws ApplyFailure, QueryFault, CredentialsException, RecorderFault {
+        for (Stage stage : plan.stages()) {
+            if (!isResumed && stage.isForecast()) {
+                createRun(stage, Consent.BY_ID).checkAhead(context);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private StagePlanRun createRun(Stage stage, Consent consent) {
+        var whole = new StagePlanRun.Whole(console, options, source.file().toString(), journal.name, consent);
+        return new StagePlanRun(whole, stage, Objects.requireNonNull(stage.plan()));
+    }
+
+    /** Only the next stage finds the state that it needs, so only its plan can be checked in full. */
+    @Override
+    public void printDryRun() throws ApplyFailure, QueryFault, RecorderFault {
+        boolean isNext = true;
+        for (Stage stage : plan.stages()) {
+            boolean isDone = journal.progress.isDone(stage.id());
+            console.println(plan.labelOf(stage) + " [" + stage.id() + "]" + (isDone ? ": done in an earlier run" : ""));
+            if (isNext && !isDone) {
+                requireSuccess(stage, createRun(stage, Consent.BY_ID).apply(ApplyRun.StartListener.NONE));
+                isNext = false;
+            }
+        }
+    }
+
+    @Override
+    public void confirm(Duration approvalTime) {}
+
+    @Override
+    public Entry.Opened journalHeader(Instant now) {
+        return saved.journalHeader(now);
+    }
+
+    @Override
+    public void printStart() {
+        console.say(saved.describeStart(isResumed ? "Resuming" : "Applying", journal.name));
+    }
+
+    @Override
+    public Engine.End run(Consent consent, @Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
+        long startNanos = console.clock().nanos();
+        List<Stage> stages = plan.stages();
+        for (Stage stage : stages) {
+            if (journal.progress.isDone(stage.id())) {
+                log.skip(stage);
+                continue;
+            }
+            Optional<Engine.End> end = runStage(stage, consent, pauseAfter);
+            if (end.isPresent()) {
+                return end.get();
+            }
+            if (stage.id().equals(pauseAfter) && !stage.equals(stages.get(stages.size() - 1))) {
+                return new Engine.End.Paused(stage.id());
+            }
+        }
+        long millis = Duration.ofNanos(console.clock().nanos() - startNanos).toMillis();
+        journal.write(new Entry.Finished(console.clock().now(), millis, 0, List.of()));
+        return new Engine.End.Finished(List.of());
+    }
+
+    /** Returns how the run ends if no further stage may follow. */
+    private Optional<Engine.End> runStage(Stage stage, Consent consent, @Nullable StepId pauseAfter)
+            throws ApplyFailure, RecorderFault {
+        long startNanos = log.begin(stage);
+        StagePlanRun run = createRun(stage, consent);
+        ExitCode code;
+        try {
+            code = run.apply(() -> recordStart(stage));
+        } catch (QueryFault e) {
+            throw new ApplyFailure(
+                    hasBegun ? ApplyFailure.Kind.STOPPED : e.kind(), Reason.QUERY_FAILED, e.getMessage());
+        }
+        if (run.isPaused()) {
+            return Optional.of(new Engine.End.Paused(Objects.requireNonNull(pauseAfter)));
+        }
+        if (code == ExitCode.DIFFERENT
+                && plan.stages().indexOf(stage) == plan.stages().size() - 1) {
+            return Optional.of(new Engine.End.Finished(List.of("The verification of the last stage has failed.")));
+        }
+        requireSuccess(stage, code);
+        log.finish(stage, startNanos, "");
+        return Optional.empty();
+    }
+
+    /** From now on the plan counts as partly applied, so that {@code plan} does not replace its file. */
+    private void recordStart(Stage stage) throws RecorderFault {
+        journal.write(new Entry.Call(console.clock().now(), stage.id(), "apply the plan of the stage"));
+        hasBegun = true;
+    }
+
+    private void requireSuccess(Stage stage, ExitCode code) throws ApplyFailure {
+        if (code == ExitCode.OK) {
+            return;
+        }
+        int number = plan.stages().indexOf(stage) + 1;
+        String earlier = number == 1 ? "" : " The earlier stages are done.";
+        throw new ApplyFailure(
+                hasBegun ? ApplyFailure.Kind.STOPPED : ApplyFailure.Kind.REFUSED,
+                Reason.STAGE_FAILED,
+                Messages.format("""
+                        the topology is not deployed: stage %s of %s has not finished
+
+                        The messages above have the cause.%s Fix it and run this command again, or create a new plan.""", number, plan.stages().size(), earlier));
+    }
+
+    @Override
+    public void printFinished(List<String> violations) {
+        String stages = Messages.format(
+                "%s of %s stages done", plan.stages().size(), plan.stages().size());
+        if (violations.isEmpty()) {
+            console.say("Apply complete: " + stages + ".");
+        } else {
+            new FailedChecks(violations).printAsResult(console, stages);
+        }
+    }
+
+    @Override
+    public void complete() {
+        console.say("Next: stretchc status " + options.commandArguments(source.file()));
+    }
+
+    @Override
+    public String explain(ApplyFailure failure) {
+        boolean needsPlan = failure.hasReason(Reason.STAGE_FAILED)
+                || failure.hasReason(Reason.PLAN_STALE)
+                || failure.hasReason(Reason.STREAM_SETTINGS_CHANGED);
+        return failure.getMessage() + (needsPlan ? formatReplanCommand(source.file()) : "");
+    }
+
+    @Override
+    public void close() {}
+}
