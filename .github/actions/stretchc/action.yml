@@ -182,13 +182,15 @@ runs:
         read -ra options <<< "$OPTIONS"
         stretchc apply "$PLAN" --topology "$TOPOLOGY" --approve "$APPROVE" \
           ${LOST:+--attest-lost "$LOST" --reason "$REASON"} "${options[@]}"
-        # Record the revision only if the cluster now matches it. An upgrade or a failover can leave changes pending.
-        kind=$(stretchc show "$PLAN" --format json | jq -r '.scenario.kind // .kind')
-        if [ "$kind" = refill ] && [[ $OPTIONS != *--dry-run* ]]; then
-          echo "::error::The plan only repaired replicas, so this revision is not deployed. Run the workflow again."
+        # Fail if the plan has left work for the next one. Record the revision only if the whole cluster now matches it.
+        left_out=$(stretchc show "$PLAN" --format json | jq -r '.left_out.changes // [] | join(", ")')
+        if [[ $OPTIONS == *--dry-run* ]]; then
+          echo "::notice::This revision is not recorded as applied."
+        elif [ -n "$left_out" ] && ! stretchc plan "$TOPOLOGY" ${LOST:+--lost "$LOST"} --detailed-exitcode > /dev/null; then
+          echo "::error::This revision is not deployed. The plan left out: $left_out. Run the workflow again."
           exit 1
-        elif [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $OPTIONS == *--dry-run* ]]; then
-          echo "::notice::This revision is not recorded as applied. Run the workflow again to plan the pending changes."
+        elif [ -n "$LOST$left_out" ]; then
+          echo "::notice::This revision is not recorded as applied."
         elif ! git push -q --force origin "HEAD:$APPLIED"; then
           echo "::warning::The plan was applied, but the revision was not recorded. Give this job 'contents: write'."
         fi

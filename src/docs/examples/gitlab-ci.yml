@@ -116,14 +116,16 @@ apply:
     - >-
       stretchc apply plan.yaml --topology "$TOPOLOGY" --approve "$PLAN_ID"
       ${LOST:+--attest-lost "$LOST" --reason "$REASON"} "${options[@]}"
-    # Record the revision only if the cluster now matches it. An upgrade or a failover can leave changes pending.
+    # Fail if the plan has left work for the next one. Record the revision only if the whole cluster now matches it.
     - |
-      kind=$(stretchc show plan.yaml --format json | jq -r '.scenario.kind // .kind')
-      if [ "$kind" = refill ] && [[ $APPLY_OPTIONS != *--dry-run* ]]; then
-        echo "The plan only repaired replicas, so this revision is not deployed. Run a new pipeline."
+      left_out=$(stretchc show plan.yaml --format json | jq -r '.left_out.changes // [] | join(", ")')
+      if [[ $APPLY_OPTIONS == *--dry-run* ]]; then
+        echo "This revision is not recorded as applied."
+      elif [ -n "$left_out" ] && ! stretchc plan "$TOPOLOGY" ${LOST:+--lost "$LOST"} --detailed-exitcode > /dev/null; then
+        echo "This revision is not deployed. The plan left out: $left_out. Run a new pipeline."
         exit 1
-      elif [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $APPLY_OPTIONS == *--dry-run* ]]; then
-        echo "This revision is not recorded as applied. Run a new pipeline to plan the pending changes."
+      elif [ -n "$LOST$left_out" ]; then
+        echo "This revision is not recorded as applied."
       elif ! git push -q --force origin "HEAD:$applied"; then
         echo "Warning: the plan was applied, but the revision was not recorded. Allow job tokens to push."
       fi

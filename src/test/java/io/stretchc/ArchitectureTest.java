@@ -112,6 +112,7 @@ class ArchitectureTest {
             "recovery.plan",
             "recovery.journal",
             "recovery.repair",
+            "recovery.stages",
             "recovery.mirroring",
             "recovery.simulate",
             "change.diff",
@@ -124,10 +125,8 @@ class ArchitectureTest {
             "lab.render",
             "render");
 
-    /** A codec reads files, so it is outside the core even where its records are inside. */
-    private static final DescribedPredicate<JavaClass> IN_CORE = resideInAnyPackage(
-                    CORE.stream().map(ArchitectureTest::in).toArray(String[]::new))
-            .and(DescribedPredicate.not(resideInAPackage(in("recovery.mirroring.codec"))));
+    private static final DescribedPredicate<JavaClass> IN_CORE =
+            resideInAnyPackage(CORE.stream().map(ArchitectureTest::in).toArray(String[]::new));
 
     /** What the stages of mirrored clusters use of the executor, on real and on simulated sites. It must be pure too. */
     private static final DescribedPredicate<JavaClass> EXECUTOR_INTERFACES = belongToAnyOf(

@@ -232,8 +232,11 @@ public final class ChangePlanner {
         if (plans.stream().anyMatch(plan -> plan.scenario().changesEntireTopology())) {
             return unplanned.describe(List.of(), List.of(), /* isDisplaced= */ false);
         }
-        List<ServerName> away =
-                Lists.concat(findLostServers(previous), findUnreachableServers(topologyOf(previous), target, snapshot));
+        var away = new ArrayList<>(findLostServers(previous));
+        away.addAll(findUnreachableServers(topologyOf(previous), target, snapshot));
+        if (unplanned.bringServersBack()) {
+            away.addAll(absentServers(target)); // They may return under other names.
+        }
         var everything = new ChangeScope(List.of(), snapshot, target);
         List<ServerChange> servers =
                 findDifferences(previous, everything, new ServerBaseline(comparison, snapshot, target), away)

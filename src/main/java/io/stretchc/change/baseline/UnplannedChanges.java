@@ -1,5 +1,6 @@
 package io.stretchc.change.baseline;
 
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.StreamChange;
 import io.stretchc.language.topology.ServerName;
@@ -21,16 +22,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the differences between a cluster and its topology that some plans leave as they are. */
-public final class UnplannedChanges {
+final class UnplannedChanges {
     /** Drains and failovers change tags, and an upgrade is listed once. */
     private static final Set<String> NO_EDITS = Set.of("server_tags", "server_version");
 
     private final PlanInput input;
+    private final List<Plan> plans;
     private final List<Action> actions;
     private final Map<StreamId, List<Action>> actionsByStream;
 
-    public UnplannedChanges(PlanInput input, List<Plan> plans) {
+    UnplannedChanges(PlanInput input, List<Plan> plans) {
         this.input = input;
+        this.plans = plans;
         actions = plans.stream()
                 .flatMap(plan -> plan.steps().stream())
                 .map(Step::action)
@@ -45,7 +48,7 @@ public final class UnplannedChanges {
      *
      * @param isDisplaced whether servers are lost, down or drained, so that other placements are no edit
      */
-    public List<String> describe(List<ServerChange> servers, List<StreamChange> streams, boolean isDisplaced) {
+    List<String> describe(List<ServerChange> servers, List<StreamChange> streams, boolean isDisplaced) {
         var changes = new ArrayList<String>();
         if (actions.stream().allMatch(action -> action.installs() == null)) {
             ClusterDiagnosis.findPendingUpgrade(input)
@@ -54,6 +57,12 @@ public final class UnplannedChanges {
         servers.forEach(change -> describe(change).ifPresent(changes::add));
         streams.forEach(change -> changes.addAll(describe(change, isDisplaced)));
         return changes;
+    }
+
+    /** Returns whether the plans start servers, although none of them applies the topology. */
+    boolean bringServersBack() {
+        return plans.stream().noneMatch(plan -> plan.scenario().changesTopology())
+                && actions.stream().anyMatch(action -> action.role() == Role.SERVER && action.is(Trait.STARTS_SERVER));
     }
 
     private Optional<String> describe(ServerChange change) {
