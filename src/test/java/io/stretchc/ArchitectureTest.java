@@ -128,7 +128,7 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> IN_CORE =
             resideInAnyPackage(CORE.stream().map(ArchitectureTest::in).toArray(String[]::new));
 
-    /** What the stages of mirrored clusters use of the executor, on real and on simulated sites. It must be pure too. */
+    /** What the stages use of the executor, on real and on simulated sites. It must be pure too. */
     private static final DescribedPredicate<JavaClass> EXECUTOR_INTERFACES = belongToAnyOf(
             Clock.class,
             ProgressListener.class,
@@ -313,7 +313,7 @@ class ArchitectureTest {
         noClasses()
                 .that(IN_CORE)
                 .and()
-                .resideOutsideOfPackage(in("recovery.mirroring"))
+                .resideOutsideOfPackages(in("recovery.mirroring"), in("recovery.stages"))
                 .should()
                 .dependOnClassesThat(shell)
                 .check(CLASSES);

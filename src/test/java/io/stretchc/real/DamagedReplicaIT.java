@@ -95,17 +95,16 @@ final class DamagedReplicaIT {
             cluster.declare("{ name: NEW, account: APP, subjects: [new], replicas: 3 }");
             CommandRun planned = cluster.plan();
             assertSucceeds(planned);
-            assertThat(planned.err()).contains("This plan only repairs");
-            assertThat(cluster.lastPlan().consumers()).isEmpty();
-            assertThat(cluster.lastPlan().losses())
-                    .allMatch(loss -> loss.impact().keepsAllMessages());
-            CommandRun applied = cluster.applyLastPlan();
-            assertThat(applied.code()).as("%s", applied).isEqualTo(3);
-            assertThat(applied.err()).contains("Apply complete", "the topology is not deployed", "APP/NEW");
-            assertThat(cluster.applyLastPlan().code()).as("a retried job").isEqualTo(3);
-            assertSucceeds(cluster.plan());
+            List<Plan> stages = cluster.lastPlans();
+            assertThat(stages)
+                    .extracting(stage -> stage.scenario().word())
+                    .containsExactly("refill", "converge");
+            assertThat(stages.get(0).consumers()).isEmpty();
+            assertThat(stages.get(0).losses()).allMatch(loss -> loss.impact().keepsAllMessages());
             assertSucceeds(cluster.applyLastPlan());
+            assertSucceeds(cluster.applyLastPlan()); // as a retried job would
 
+            assertThat(cluster.plan("--detailed-exitcode").code()).isZero();
             assertSucceeds(cluster.query("verify"));
             assertThat(cluster.findUnreadable(STREAM, OLD_MESSAGES)).isEmpty();
             assertThat(consumerInfo(cluster, "single")
@@ -263,10 +262,13 @@ final class DamagedReplicaIT {
                 assertRefused(planned, "Repair the stream first");
                 assertSucceeds(cluster.plan());
             }
-            Plan plan = cluster.lastPlan();
+            List<Plan> stages = cluster.lastPlans();
+            Plan plan = stages.get(0);
             boolean isRepair = plan.scenario() instanceof Scenario.Refill;
-            isLossListed |= !isRepair
-                    && plan.losses().stream().anyMatch(loss -> loss.impact() == LossEntry.Impact.REPLICA_DISCARDED);
+            isLossListed |= stages.stream()
+                    .filter(stage -> !(stage.scenario() instanceof Scenario.Refill))
+                    .flatMap(stage -> stage.losses().stream())
+                    .anyMatch(loss -> loss.impact() == LossEntry.Impact.REPLICA_DISCARDED);
             CommandRun applied = cluster.applyLastPlan(attestation(plan));
             if (isRepair) {
                 assertThat(applied.err()).as("%s", applied).contains("Apply complete");

@@ -197,6 +197,11 @@ final class FaultyCluster implements AutoCloseable {
         return PlanFiles.read(lastPlanFile());
     }
 
+    /** Returns the plans of all stages of the last plan. */
+    List<Plan> lastPlans() throws IOException {
+        return PlanFiles.readStages(lastPlanFile());
+    }
+
     Path lastPlanFile() {
         return home.resolve("plan" + planCount + ".yaml");
     }

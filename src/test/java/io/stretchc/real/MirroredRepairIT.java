@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A site that needs a repair gets no change of the topology in the same plan. */
+/** A site that needs a repair gets it and the change of the topology in one plan. */
 @Tag("long")
 @Tag("mirrored")
 final class MirroredRepairIT {
@@ -21,7 +21,7 @@ final class MirroredRepairIT {
     private static final int MESSAGES = 80;
 
     @Test
-    void applyFailsUntilTheChangeIsDeployed(@TempDir Path home) throws Exception {
+    void onePlanRepairsAndDeploys(@TempDir Path home) throws Exception {
         try (var pair = new MirroredPair(home, "2.15.4", 3, FIRST_PORT, """
                 - { name: LEDGER, account: APP, subjects: [ledger], replicas: 3, max_bytes: 100KB }
                 - { name: OTHER, account: APP, subjects: [other], replicas: 3, description: before }
@@ -44,11 +44,9 @@ final class MirroredRepairIT {
             Files.writeString(
                     topology, Files.readString(topology).replace("description: before", "description: after"));
 
-            CommandRun repair = pair.tryNextPlan();
-
-            assertThat(repair.code()).as("%s", repair).isEqualTo(ExitCode.DIFFERENT.number());
-            assertThat(repair.err()).contains("the topology is not deployed");
             pair.planAndApply();
+
+            assertThat(pair.run("status", "--format", "json").out()).doesNotContain("copies_differ");
             assertThat(pair.connect(EAST)
                             .jetStreamManagement()
                             .getStreamInfo("OTHER")

@@ -1,5 +1,8 @@
 package io.stretchc.real;
 
+import java.io.BufferedInputStream;
+import java.util.List;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
@@ -21,6 +24,15 @@ final class PlanFiles {
     static Plan read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return ((PlanCodec.Reading.Good) new PlanCodec().read(in, 1 << 24)).plan();
+        }
+    }
+
+    /** Returns the plans of the stages in a file, or its only plan. */
+    static List<Plan> readStages(Path file) throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            return StagedPlanCodec.isAtStartOf(in)
+                    ? StagedPlanCodec.read(in, 1 << 24).plan().plans()
+                    : List.of(read(file));
         }
     }
 

@@ -113,13 +113,23 @@ record LiveSitePlanner(
 
     @Override
     public PlanResult plan(SiteView view) throws QueryFault {
+        return plan(view, PlanCreator.Extent.FIRST_PLAN).first();
+    }
+
+    @Override
+    public Plans planStages(SiteView view) throws QueryFault {
+        return plan(view, PlanCreator.Extent.ALL_STAGES);
+    }
+
+    private Plans plan(SiteView view, PlanCreator.Extent extent) throws QueryFault {
         LiveTopology topology = load(view);
         if (!responding.contains(view.site()) && FirstDeployment.isPending(topology)) {
             // The process driver starts servers from compiled files, which cannot deny writes, so it only deploys.
-            return FirstDeployment.plan(inputWithoutCluster(topology.topology()), new PlanVerifier());
+            return new Plans(FirstDeployment.plan(inputWithoutCluster(topology.topology()), new PlanVerifier()), List.of());
         }
         Optional<PlanResult> start = view.deniesWrites() ? askHosts(view.site(), this::planStart) : Optional.empty();
-        return nameSite(view.site(), start.isPresent() ? start.get() : planGoal(view));
+        Plans plans = start.isPresent() ? new Plans(start.get(), List.of()) : planGoal(view, extent);
+        return new Plans(nameSite(view.site(), plans.first()), plans.later());
     }
 
     /** The cluster is not asked, since it may have no quorum, and only a start is wanted of it. */
@@ -137,7 +147,7 @@ record LiveSitePlanner(
         return new PlanVerifier().verify(input, hostSteps.addTo(planned));
     }
 
-    private PlanResult planGoal(SiteView view) throws QueryFault {
+    private Plans planGoal(SiteView view, PlanCreator.Extent extent) throws QueryFault {
         var notices = new StringWriter();
         Console siteConsole = console.withSiteView(view).withMessagesTo(new PrintWriter(notices));
         Connection siteConnection = connection.forSite(view.site());
@@ -153,7 +163,9 @@ record LiveSitePlanner(
                         /* isAppliedNext= */ false,
                         siteConnection));
         try {
-            return creator.planOnly(goals.create(siteConsole, creator), missingReplies);
+            PlanCreator.Outcome outcome = creator.planOnly(goals.create(siteConsole, creator), extent);
+            outcome.findMissingReply().ifPresent(missingReplies);
+            return new Plans(outcome.result(), outcome.laterPlans());
         } finally {
             notices.toString()
                     .lines()

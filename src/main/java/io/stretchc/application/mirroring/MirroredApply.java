@@ -76,7 +76,7 @@ public final class MirroredApply implements ApplyTarget {
         this.source = new PlanTopology(console, options, plan.topology(), plan.cluster(), this::hasBegun);
         this.file = source.find(this::read, this::formatReplanCommand);
         this.connections = new SiteConnections(console, options.connection(), file.topology(), saved.id());
-        this.sitePlans = new SitePlanRuns(console, options, file, journal.name);
+        this.sitePlans = new SitePlanRuns(console, options, plan, file, journal.name);
         var recorder = new StageJournal(journal::write);
         this.sites = new LiveSites(
                 console,

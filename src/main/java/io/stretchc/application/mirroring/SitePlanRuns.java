@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.apply.StagePlanRun;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SitePlanRuns {
     private final Console console;
     private final ApplyOptions options;
+    private final StagedPlan stages;
     private final MirroredFile file;
     private final String journalName;
     private Consent consent = Consent.BY_ID;
@@ -35,9 +37,10 @@ final class SitePlanRuns {
      *
      * @param journalName that of the whole plan; the journals of the sites begin with it
      */
-    SitePlanRuns(Console console, ApplyOptions options, MirroredFile file, String journalName) {
+    SitePlanRuns(Console console, ApplyOptions options, StagedPlan stages, MirroredFile file, String journalName) {
         this.console = console;
         this.options = options;
+        this.stages = stages;
         this.file = file;
         this.journalName = journalName;
     }
@@ -72,6 +75,7 @@ final class SitePlanRuns {
         }
         boolean mayHaveLeftDenial = stage.kind() == Stage.Kind.CHANGE_SITE
                 && !stage.view().deniesWrites()
+ && !stages.isContinued(stage)
                 && !plan.scenario().changesTopology()
                 && !(plan.scenario() instanceof Scenario.Upgrade);
         if (mayHaveLeftDenial && !options.dryRun() && planner().deniesWrites(stage.site())) {

@@ -254,7 +254,9 @@ public final class PlanCreator {
     private ExitCode planAndReport(Goal goal, @Nullable Technique technique, @Nullable String backups)
             throws QueryFault, CredentialsException, BackupException, IOException,
                     ClusterPlanning.LostServersRunException {
-        Outcome outcome = withDenialPreserved().plan(goal, technique, backups, Extent.ALL_STAGES);
+        // A plan for one mirrored site says nothing about the whole topology.
+        Extent extent = console.siteView() == null ? Extent.ALL_STAGES : Extent.FIRST_PLAN;
+        Outcome outcome = withDenialPreserved().plan(goal, technique, backups, extent);
         if (outcome.result() instanceof PlanResult.NothingToDo nothing) {
             Optional<MissingReply> missing = outcome.findMissingReply();
             if (missing.isPresent()) {
@@ -283,16 +285,10 @@ public final class PlanCreator {
         return new PlanCreator(preserving, request, verifier);
     }
 
-    /**
-     * Creates the plan for a goal without writing it, for a plan of mirrored clusters to contain.
-     *
-     * @param missingReplies receives a reply that the observation lacks
-     */
-    public PlanResult planOnly(Goal goal, Consumer<MissingReply> missingReplies) throws QueryFault {
+    /** Plans a goal without writing a file, for a check or for a plan of mirrored clusters to contain. */
+    public Outcome planOnly(Goal goal, Extent extent) throws QueryFault {
         try {
-            Outcome outcome = plan(goal, null, null, Extent.FIRST_PLAN);
-            outcome.findMissingReply().ifPresent(missingReplies);
-            return outcome.result();
+            return plan(goal, null, null, extent);
         } catch (UnsafePlanException bug) {
             PlannerBugReport.lines(bug).forEach(console::say);
             throw new CommandExitException(ExitCode.BUG, null);
@@ -307,19 +303,25 @@ public final class PlanCreator {
                 console, verifier, change, RecommendationPresenter.Answers.NONE, commandArguments());
     }
 
-    private enum Extent {
+    /** How much of a goal is planned. */
+    public enum Extent {
         FIRST_PLAN,
         ALL_STAGES
     }
 
     /** The result for the first plan, and the plans of all stages; none if that result is no plan. */
-    private record Outcome(
+    public record Outcome(
             LiveTopology topology,
             PlanInput input,
             PlanResult result,
             List<ServerName> unseen,
             StagePlanning.Stages stages) {
-        Optional<MissingReply> findMissingReply() {
+        public List<Plan> laterPlans() {
+            return stages.plans().stream().skip(1).toList();
+        }
+
+        /** Returns a reply that the observation lacks. */
+        public Optional<MissingReply> findMissingReply() {
             return MissingReply.find(topology, input.snapshot()).or(() -> MissingReply.ofUnseen(topology, unseen));
         }
     }
@@ -393,10 +395,8 @@ public final class PlanCreator {
                 topology, planning.input(), result, goal.unseenServers(), new StagePlanning.Stages(plans, null));
     }
 
-    /** A plan for one mirrored site says nothing about the whole topology. */
     private Outcome withStages(Outcome first, Goal goal, ClusterPlanning cluster, Extent extent) {
         if (extent == Extent.FIRST_PLAN
-                || console.siteView() != null
                 || !(first.result() instanceof PlanResult.Planned planned)) {
             return first;
         }

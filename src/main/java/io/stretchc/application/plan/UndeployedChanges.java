@@ -1,5 +1,6 @@
 package io.stretchc.application.plan;
 
+import java.util.Optional;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -36,9 +37,9 @@ public final class UndeployedChanges {
     /** Reports what is missing, and returns the exit code of {@code apply}. */
     public ExitCode check(Path topologyFile) throws QueryFault {
         PlanRequest request = PlanRequest.forCheck(topologyFile, connection);
-        var missingReplies = new ArrayList<MissingReply>();
-        PlanResult result =
-                new PlanCreator(console.withoutMessages(), request).planOnly(this::planChange, missingReplies::add);
+        PlanCreator.Outcome outcome = new PlanCreator(console.withoutMessages(), request)
+                .planOnly(this::planChange, PlanCreator.Extent.FIRST_PLAN);
+        PlanResult result = outcome.result();
         if (result instanceof PlanResult.Refused refused) {
             return report(
                     request,
@@ -50,8 +51,9 @@ public final class UndeployedChanges {
         if (!changes.isEmpty()) {
             return report(request, "Still to do: " + Messages.joinAbbreviated(changes, MAX_LISTED, MAX_LISTED) + ".");
         }
-        if (!missingReplies.isEmpty()) {
-            throw missingReplies.get(0).toFault();
+        Optional<MissingReply> missing = outcome.findMissingReply();
+        if (missing.isPresent()) {
+            throw missing.get().toFault();
         }
         return ExitCode.OK;
     }

@@ -62,7 +62,7 @@ final class UnplannedChanges {
     /** Returns whether the plans start servers, although none of them applies the topology. */
     boolean bringServersBack() {
         return plans.stream().noneMatch(plan -> plan.scenario().changesTopology())
-                && actions.stream().anyMatch(action -> action.role() == Role.SERVER && action.is(Trait.STARTS_SERVER));
+                && actions.stream().filter(action -> action.is(Trait.STARTS_SERVER)).flatMap(action -> Stream.ofNullable(action.role())).anyMatch(role -> !role.votesOnly());
     }
 
     private Optional<String> describe(ServerChange change) {

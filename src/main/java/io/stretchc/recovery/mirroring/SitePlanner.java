@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.List;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
@@ -34,6 +35,14 @@ public interface SitePlanner {
 
     /** Creates the next plan of a site: its deployment, its start, or the change that the operator has asked for. */
     PlanResult plan(SiteView view) throws QueryFault;
+
+    /** The next plan of a site, and those that follow it until the site has its topology. */
+    record Plans(PlanResult first, List<Plan> later) {}
+
+    /** Does the same, and plans the stages that follow from forecasts. */
+    default Plans planStages(SiteView view) throws QueryFault {
+        return new Plans(plan(view), List.of());
+    }
 
     /** Returns the plan that stops the servers of a site and keeps them from starting; empty if no driver can. */
     Optional<Plan> planFencing(SiteName site);

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.stages;
 
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
@@ -175,10 +176,23 @@ public record StagedPlan(
                 && lostSite == null
                 && !defersChanges
                 && stages.stream()
-                        .filter(stage -> !stage.view().deniesWrites())
-                        .flatMap(stage -> Stream.ofNullable(stage.plan()))
-                        .map(Plan::scenario)
+                        .filter(stage -> !stage.view().deniesWrites() && stage.plan() != null)
+                        .collect(Collectors.groupingBy(Stage::site))
+                        .values()
+                        .stream()
                         .allMatch(StagedPlan::deploysTopology);
+    }
+
+    private static boolean deploysTopology(List<Stage> ofSite) {
+        return ofSite.stream()
+                .flatMap(stage -> Stream.ofNullable(stage.plan()))
+                .anyMatch(plan -> deploysTopology(plan.scenario()));
+    }
+
+    /** Returns whether the next stage continues the work of this one, in the same cluster. */
+    public boolean isContinued(Stage stage) {
+        int next = stages.indexOf(stage) + 1;
+        return next < stages.size() && stages.get(next).isForecast();
     }
 
     private static boolean deploysTopology(Scenario scenario) {

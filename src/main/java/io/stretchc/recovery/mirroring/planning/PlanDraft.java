@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring.planning;
 
+import io.stretchc.recovery.mirroring.SitePlanner;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
@@ -38,21 +39,30 @@ final class PlanDraft {
     }
 
     void add(Stage.Kind kind, SiteView view, @Nullable Plan plan) {
+        stages.add(new Stage(nextId(kind, view), kind, view, plan));
+    }
+
+    private StepId nextId(Stage.Kind kind, SiteView view) {
         String base = kind.idPrefix() + "-" + view.site();
         long earlier = stages.stream()
                 .filter(stage -> stage.kind() == kind && stage.site().equals(view.site()))
                 .count();
-        stages.add(new Stage(new StepId(earlier == 0 ? base : base + "~" + (earlier + 1)), kind, view, plan));
+        return new StepId(earlier == 0 ? base : base + "~" + (earlier + 1));
     }
 
     /**
-     * Adds the next plan of a site, if it has one. Returns the refusals instead of recording them. A halted stream refuses
+     * Adds the plans that a site needs, if any. Returns the refusals instead of recording them. A halted stream refuses
      * only a plan that has no other work.
      */
     List<Refusal> tryAddSitePlan(SiteView view) throws QueryFault {
-        PlanResult result = input.sitePlanner().plan(view);
+        SitePlanner.Plans plans = input.sitePlanner().planStages(view);
+        PlanResult result = plans.first();
         if (result instanceof PlanResult.Planned planned && !planned.plan().isEmpty()) {
             add(Stage.Kind.CHANGE_SITE, view, planned.plan());
+        }
+        for (Plan later : plans.later()) {
+            StepId id = nextId(Stage.Kind.CHANGE_SITE, view);
+            stages.add(new Stage(id, Stage.Kind.CHANGE_SITE, view, later, /* isForecast= */ true));
         }
         return halted.absorb(view.site(), result);
     }
