@@ -96,9 +96,7 @@ final class DamagedReplicaIT {
             CommandRun planned = cluster.plan();
             assertSucceeds(planned);
             List<Plan> stages = cluster.lastPlans();
-            assertThat(stages)
-                    .extracting(stage -> stage.scenario().word())
-                    .containsExactly("refill", "converge");
+            assertThat(stages).extracting(stage -> stage.scenario().word()).containsExactly("refill", "converge");
             assertThat(stages.get(0).consumers()).isEmpty();
             assertThat(stages.get(0).losses()).allMatch(loss -> loss.impact().keepsAllMessages());
             assertSucceeds(cluster.applyLastPlan());

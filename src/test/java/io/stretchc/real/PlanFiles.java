@@ -1,15 +1,15 @@
 package io.stretchc.real;
 
-import java.io.BufferedInputStream;
-import java.util.List;
-import io.stretchc.recovery.codec.StagedPlanCodec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.plan.Plan;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** Reads plan files. */

@@ -125,7 +125,8 @@ record LiveSitePlanner(
         LiveTopology topology = load(view);
         if (!responding.contains(view.site()) && FirstDeployment.isPending(topology)) {
             // The process driver starts servers from compiled files, which cannot deny writes, so it only deploys.
-            return new Plans(FirstDeployment.plan(inputWithoutCluster(topology.topology()), new PlanVerifier()), List.of());
+            return new Plans(
+                    FirstDeployment.plan(inputWithoutCluster(topology.topology()), new PlanVerifier()), List.of());
         }
         Optional<PlanResult> start = view.deniesWrites() ? askHosts(view.site(), this::planStart) : Optional.empty();
         Plans plans = start.isPresent() ? new Plans(start.get(), List.of()) : planGoal(view, extent);

@@ -1,6 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.apply.StagePlanRun;
@@ -18,6 +17,7 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.StagedPlan;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +75,7 @@ final class SitePlanRuns {
         }
         boolean mayHaveLeftDenial = stage.kind() == Stage.Kind.CHANGE_SITE
                 && !stage.view().deniesWrites()
- && !stages.isContinued(stage)
+                && !stages.isContinued(stage)
                 && !plan.scenario().changesTopology()
                 && !(plan.scenario() instanceof Scenario.Upgrade);
         if (mayHaveLeftDenial && !options.dryRun() && planner().deniesWrites(stage.site())) {

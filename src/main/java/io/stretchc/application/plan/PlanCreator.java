@@ -56,7 +56,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -396,8 +395,7 @@ public final class PlanCreator {
     }
 
     private Outcome withStages(Outcome first, Goal goal, ClusterPlanning cluster, Extent extent) {
-        if (extent == Extent.FIRST_PLAN
-                || !(first.result() instanceof PlanResult.Planned planned)) {
+        if (extent == Extent.FIRST_PLAN || !(first.result() instanceof PlanResult.Planned planned)) {
             return first;
         }
         StagePlanning.Stages stages =

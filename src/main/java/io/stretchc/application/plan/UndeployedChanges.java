@@ -1,6 +1,5 @@
 package io.stretchc.application.plan;
 
-import java.util.Optional;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -17,6 +16,7 @@ import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks on the real cluster whether the topology has changes that are still to be deployed. A plan with stages, a repair and

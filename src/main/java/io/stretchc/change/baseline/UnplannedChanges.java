@@ -1,6 +1,5 @@
 package io.stretchc.change.baseline;
 
-import io.stretchc.compiler.resolve.Role;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.StreamChange;
 import io.stretchc.language.topology.ServerName;
@@ -62,7 +61,10 @@ final class UnplannedChanges {
     /** Returns whether the plans start servers, although none of them applies the topology. */
     boolean bringServersBack() {
         return plans.stream().noneMatch(plan -> plan.scenario().changesTopology())
-                && actions.stream().filter(action -> action.is(Trait.STARTS_SERVER)).flatMap(action -> Stream.ofNullable(action.role())).anyMatch(role -> !role.votesOnly());
+                && actions.stream()
+                        .filter(action -> action.is(Trait.STARTS_SERVER))
+                        .flatMap(action -> Stream.ofNullable(action.role()))
+                        .anyMatch(role -> !role.votesOnly());
     }
 
     private Optional<String> describe(ServerChange change) {

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.List;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
+import java.util.List;
 import java.util.Optional;
 
 /** Creates the ordinary plans of the two clusters. The drivers and the hosts are its concern. */

@@ -155,7 +155,7 @@ final class StreamForecast {
 
     private StreamConfig toConfig(StreamConfig config, StreamGroup group) {
         StreamGroup earlier = start.stream(group.id());
-        if (earlier == null || !config.isKnown()) {
+        if (earlier == null) {
             return config;
         }
         boolean isMoved = !earlier.tags().equals(group.tags());
@@ -177,7 +177,7 @@ final class StreamForecast {
                 config.subjects(),
                 config.storage(),
                 config.retention(),
-                json);
+                config.isKnown() ? json : config.json());
     }
 
     private List<Member> toMembers(List<ServerName> peers) {

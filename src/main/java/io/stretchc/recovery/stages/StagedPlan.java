@@ -1,6 +1,5 @@
 package io.stretchc.recovery.stages;
 
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
@@ -13,6 +12,7 @@ import io.stretchc.recovery.steps.StepId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -17,7 +17,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ForecastTest {
     static Stream<Arguments> stagesThatOthersCanFollow() {
-        return Stream.of("restore", "restore-same-names", "return", "readmit", "purge", "home", "refill", "rebuild", "upgrade")
+        return Stream.of(
+                        "restore",
+                        "restore-same-names",
+                        "return",
+                        "readmit",
+                        "purge",
+                        "home",
+                        "refill",
+                        "rebuild",
+                        "upgrade")
                 .flatMap(word -> Stream.of("2.10.27", "2.12.15").map(version -> Arguments.of(word, version)));
     }
 

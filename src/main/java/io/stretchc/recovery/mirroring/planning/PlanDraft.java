@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring.planning;
 
-import io.stretchc.recovery.mirroring.SitePlanner;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
+import io.stretchc.recovery.mirroring.SitePlanner;
 import io.stretchc.recovery.mirroring.simulate.MirroredSimulator;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
