@@ -2,6 +2,8 @@ package io.stretchc.compiler.compile;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.language.jetstream.ApiSetting;
 import io.stretchc.language.jetstream.SettingTable;
@@ -25,6 +27,9 @@ public record StreamSettingChange(
         @JsonProperty("setting") String setting,
         @JsonProperty("before") @Stored(mayBeEmpty = true) String before,
         @JsonProperty("after") @Stored(mayBeEmpty = true) String after) {
+
+    /** Begins the only subject of a stream that has given up all of its own, and is yet to get others. */
+    private static final String PLACEHOLDER = "_stretchc.exchanging.";
 
     static StreamSettingChange of(String setting, JsonNode before, JsonNode after) {
         return new StreamSettingChange(setting, json(redacted(setting, before)), json(after));
@@ -57,7 +62,32 @@ public record StreamSettingChange(
 
     /** Returns the subjects that a change of {@code subjects} no longer covers completely; none for other settings. */
     public List<String> droppedSubjects() {
-        return setting.equals("subjects") ? Subjects.findUncovered(JsonText.texts(oldValue()), newTexts()) : List.of();
+        List<String> old = setting.equals("subjects") ? JsonText.texts(oldValue()) : List.of();
+        return Subjects.findUncovered(old, newTexts()).stream()
+                .filter(subject -> !subject.startsWith(PLACEHOLDER))
+                .toList();
+    }
+
+    /**
+     * Returns the part of a change of {@code subjects} that needs nothing from other streams.
+     *
+     * @param taken the new subjects that overlap those of other streams
+     */
+    public StreamSettingChange withoutTaking(List<String> taken, String stream) {
+        ArrayNode subjects = JsonNodeFactory.instance.arrayNode();
+        newTexts().stream().filter(subject -> !taken.contains(subject)).forEach(subjects::add);
+        JsonText.texts(oldValue()).stream()
+                .filter(old -> taken.stream().anyMatch(subject -> Subjects.covers(subject, old)))
+                .forEach(subjects::add);
+        if (subjects.isEmpty()) {
+            subjects.add(PLACEHOLDER + stream); // Without any, a stream gets its name as its subject.
+        }
+        return new StreamSettingChange(setting, before, json(subjects));
+    }
+
+    /** Returns what is left of this change after another one. */
+    public StreamSettingChange following(StreamSettingChange earlier) {
+        return earlier.setting.equals(setting) ? new StreamSettingChange(setting, earlier.after, after) : this;
     }
 
     /** Returns whether a configuration has the new value. */

@@ -3,6 +3,7 @@ package io.stretchc.language.jetstream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,35 +22,44 @@ public final class SubjectTrie<T> {
 
     /** Returns the value of a stored subject that can match the same message as this one, or null if there is none. */
     public @Nullable T findOverlap(String subject) {
-        return find(subject.split("\\.", -1), 0);
+        return findOverlap(subject, any -> true);
     }
 
-    private @Nullable T find(String[] tokens, int index) {
+    /** Like {@link #findOverlap(String)}, but ignores the values that are not wanted. */
+    public @Nullable T findOverlap(String subject, Predicate<T> wanted) {
+        return find(subject.split("\\.", -1), 0, wanted);
+    }
+
+    private @Nullable T find(String[] tokens, int index, Predicate<T> wanted) {
         if (index == tokens.length) {
-            return value;
+            return has(wanted) ? value : null;
         }
         SubjectTrie<T> fullWildcard = children.get(">");
-        if (fullWildcard != null) {
+        if (fullWildcard != null && fullWildcard.has(wanted)) {
             return fullWildcard.value;
         }
         if (tokens[index].equals(">")) {
-            return findAnyBelow();
+            return findAnyBelow(wanted);
         }
         Stream<SubjectTrie<T>> matchingChildren = tokens[index].equals("*")
                 ? children.values().stream()
                 : Stream.of(tokens[index], "*").flatMap(t -> Stream.ofNullable(children.get(t)));
         return matchingChildren
-                .map(child -> child.find(tokens, index + 1))
+                .map(child -> child.find(tokens, index + 1, wanted))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
     }
 
-    private @Nullable T findAnyBelow() {
+    private @Nullable T findAnyBelow(Predicate<T> wanted) {
         return children.values().stream()
-                .map(child -> child.value != null ? child.value : child.findAnyBelow())
+                .map(child -> child.has(wanted) ? child.value : child.findAnyBelow(wanted))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
+    }
+
+    private boolean has(Predicate<T> wanted) {
+        return value != null && wanted.test(value);
     }
 }

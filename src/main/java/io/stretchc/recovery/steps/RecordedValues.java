@@ -109,7 +109,9 @@ public final class RecordedValues {
     public static List<String> describeConflicts(StreamState stream, List<Step> steps, ClusterSnapshot snapshot) {
         var conflicts = new ArrayList<String>();
         for (Step step : steps) {
-            if (step.action() instanceof StreamAction action && !isAtAnotherStage(step, steps, stream)) {
+            if (step.action() instanceof StreamAction action
+                    && !isAtAnotherStage(step, steps, stream)
+                    && !isAtAnotherEdit(step, steps, stream)) {
                 conflicts.addAll(action.describeConflicts(stream));
             }
         }
@@ -121,6 +123,18 @@ public final class RecordedValues {
         findContradictedPrecondition(StreamTagged.class, steps, snapshot)
                 .ifPresent(old -> conflicts.add(describeOtherPlacement(stream, old)));
         return conflicts;
+    }
+
+    /** Returns whether each value of the stream that a step does not expect is one that another step records. */
+    private static boolean isAtAnotherEdit(Step step, List<Step> steps, StreamState stream) {
+        List<String> expectedSettings = steps.stream()
+                .flatMap(other -> other.action().settingChanges().stream())
+                .filter(change -> change.conflictIn(stream.config().json()).isEmpty())
+                .map(StreamSettingChange::setting)
+                .toList();
+        List<StreamSettingChange> changes = step.action().settingChanges();
+        return !changes.isEmpty()
+                && changes.stream().map(StreamSettingChange::setting).allMatch(expectedSettings::contains);
     }
 
     /** Returns whether each value of a consumer that its step does not expect is one that another step records. */

@@ -21,7 +21,7 @@ final class RefusedChangeTest {
             A, subjects: [a]                      | B, subjects: [a]                                  | overlap those of stream `APP/A`
             A, subjects: [a]                      | A, state: absent; B, subjects: [a]                |
             A, subjects: [a, b]                   | A, subjects: [a]; B, subjects: [b]                |
-            A, subjects: [a]; B, subjects: [b]    | A, subjects: [b]; B, subjects: [a]                | while it gives up others
+            A, subjects: [a]; B, subjects: [b]    | A, subjects: [b]; B, subjects: [a]                |
             A                                     | A, storage: memory                                | cannot be updated in place
             A                                     | A, retention: workqueue                           | cannot be updated in place
             A, deny_delete: true                  | A, deny_delete: false                             | cannot be updated in place

@@ -205,15 +205,19 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         context.declaredStreams().all().stream()
                 .filter(spec -> change.changes(StreamId.of(spec)))
                 .forEach(spec -> connected.refuseName(spec).ifPresent(findings::addRefusal));
-        List<SubjectClaims.Claim> claims = Stream.concat(
-                        findMissingStreams().stream().map(SubjectClaims.Claim::ofCreation),
-                        streamEdits.stream().flatMap(edit -> edit.findClaim().stream()))
-                .toList();
-        SubjectClaims.findRefusals(context, claims, replacedOrigins.origins()).forEach(findings::addRefusal);
+        SubjectClaims.findRefusals(context, findClaims(), replacedOrigins.origins())
+                .forEach(findings::addRefusal);
         findMissingStreams()
                 .forEach(spec -> MirrorDirect.of(context).refuseCreation(spec).ifPresent(findings::addRefusal));
         checkAccountLimits();
         reboots.findRefusals().forEach(findings::addRefusal);
+    }
+
+    private List<SubjectClaims.Claim> findClaims() {
+        return Stream.concat(
+                        findMissingStreams().stream().map(SubjectClaims.Claim::ofCreation),
+                        streamEdits.stream().flatMap(edit -> edit.findClaim().stream()))
+                .toList();
     }
 
     private void checkAccountLimits() {
@@ -389,11 +393,12 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                         + " time, because each raises the quorum.");
         replacedOrigins.addSteps(steps, findings);
         consumerChanges.forEach(consumers -> consumers.addEarlySteps(steps, findings));
-        streamEdits.stream().filter(StreamEditPlanner::releasesSubjects).forEach(edit -> edit.addStep(steps, findings));
+        var claims = new SubjectClaims(context.streams().stream().map(StreamAssessment::state), findClaims());
+        streamEdits.forEach(edit -> edit.addReleasingStep(steps, findings, claims));
         List<StreamSpec> missingStreams = findMissingStreams();
         missingStreams.forEach(this::createStream);
         warnAboutEmptyStreams(missingStreams);
-        streamEdits.stream().filter(edit -> !edit.releasesSubjects()).forEach(edit -> edit.addStep(steps, findings));
+        streamEdits.forEach(edit -> edit.addRemainingStep(steps, findings, claims));
         context.streams(stream -> !keepsPlacement(stream) && canChangePeers(stream))
                 .forEach(this::moveToGoal);
         retainedTags.forEach(this::removeRetainedTags);

@@ -94,11 +94,48 @@ final class StreamEditPlanner {
                 .findRefusals();
     }
 
-    /** Adds the step if anything changes, with its warnings and its entry in the loss report. */
-    void addStep(PlanBuilder steps, PlanFindings findings) {
-        if (changes.isEmpty()) {
-            return;
+    /** Adds the edit that gives up subjects, if there is one. It has all changes unless it must wait for subjects. */
+    void addReleasingStep(PlanBuilder steps, PlanFindings findings, SubjectClaims claims) {
+        Optional<StreamSettingChange> release = findSeparateRelease(claims);
+        if (release.isPresent()) {
+            describeDisruptions(changes).forEach(findings::warn);
+            steps.streams()
+                    .edit(stream, List.of(release.get()))
+                    .disruptive("restore the previous subjects")
+                    .addWithReason("Streams exchange subjects, so each first gives up its own. Until a later step gives"
+                            + " these to the other stream, their publishers get an error.");
+        } else if (releasesSubjects()) {
+            addStep(steps, findings, changes);
         }
+    }
+
+    /** Adds the edit with the changes that {@link #addReleasingStep} has left, if there are any. */
+    void addRemainingStep(PlanBuilder steps, PlanFindings findings, SubjectClaims claims) {
+        Optional<StreamSettingChange> release = findSeparateRelease(claims);
+        if (release.isPresent()) {
+            addStep(
+                    steps,
+                    findings,
+                    changes.stream()
+                            .map(change -> change.following(release.get()))
+                            .toList());
+        } else if (!releasesSubjects() && !changes.isEmpty()) {
+            addStep(steps, findings, changes);
+        }
+    }
+
+    private Optional<StreamSettingChange> findSeparateRelease(SubjectClaims claims) {
+        return changes.stream()
+                .filter(change -> !change.droppedSubjects().isEmpty())
+                .findFirst()
+                .flatMap(change -> findClaim()
+                        .map(claims::findTaken)
+                        .filter(taken -> !taken.isEmpty())
+                        .map(taken -> change.withoutTaking(taken, stream.name())));
+    }
+
+    /** Adds the step with its warnings and its entry in the loss report. */
+    private void addStep(PlanBuilder steps, PlanFindings findings, List<StreamSettingChange> sent) {
         long messages = stream.state().maxOverReplicas(StreamState.Replica::messages);
         long bytes = stream.bytes();
         var reason = new StringJoiner(" ");
@@ -117,10 +154,10 @@ final class StreamEditPlanner {
         List<SettingChange> permanent =
                 details.stream().filter(StreamUpdateRules::isPermanent).toList();
         permanent.forEach(change -> reason.add(explainPermanentChange(change)));
-        List<PlanWarning> disruptions = describeDisruptions();
+        List<PlanWarning> disruptions = describeDisruptions(sent);
         disruptions.forEach(findings::warn);
 
-        StepDraft step = steps.streams().edit(stream, changes);
+        StepDraft step = steps.streams().edit(stream, sent);
         String undo = "restore the previous settings";
         if (!deleting.isEmpty() || !permanent.isEmpty()) {
             step = step.irreversible();
@@ -152,9 +189,9 @@ final class StreamEditPlanner {
     }
 
     /** Returns warnings about changes that publishers or consumers notice. */
-    private List<PlanWarning> describeDisruptions() {
+    private List<PlanWarning> describeDisruptions(List<StreamSettingChange> sent) {
         var warnings = new ArrayList<PlanWarning>();
-        List<String> uncovered = findUncoveredSubjects();
+        List<String> uncovered = findUncoveredSubjects(sent);
         if (!uncovered.isEmpty()) {
             warnings.add(new DataWarning.SubjectsDropped(stream.id(), uncovered));
         }
@@ -169,8 +206,8 @@ final class StreamEditPlanner {
     }
 
     /** Returns the current subjects that no new subject covers completely. */
-    private List<String> findUncoveredSubjects() {
-        return changes.stream()
+    private static List<String> findUncoveredSubjects(List<StreamSettingChange> sent) {
+        return sent.stream()
                 .flatMap(change -> change.droppedSubjects().stream())
                 .toList();
     }
@@ -182,8 +219,8 @@ final class StreamEditPlanner {
                 .anyMatch(List.of("subjects", "subject_transform", "sources")::contains);
     }
 
-    boolean releasesSubjects() {
-        return !findUncoveredSubjects().isEmpty();
+    private boolean releasesSubjects() {
+        return !findUncoveredSubjects(changes).isEmpty();
     }
 
     Optional<SubjectClaims.Claim> findClaim() {

@@ -18,24 +18,20 @@ import java.util.stream.Stream;
 
 /**
  * Finds the subjects that a stream cannot get, because another stream of its account has them at that point of the
- * plan. Edits that give up subjects run first, at the same time. Creations and the other edits follow.
+ * plan. Edits that give up subjects run first, at the same time. Creations and the other edits follow. A stream
+ * that both gives up subjects and takes some from another one has an edit in each group.
  */
 public final class SubjectClaims {
-    /**
-     * The subjects that a stream gets.
-     *
-     * @param releasesOthers whether it gives up subjects in the same edit
-     */
-    record Claim(StreamId stream, List<String> subjects, boolean releasesOthers) {
+    /** The subjects that a stream gets. */
+    record Claim(StreamId stream, List<String> subjects) {
         static Claim ofCreation(StreamSpec spec) {
-            return new Claim(StreamId.of(spec), spec.storedSubjects(), /* releasesOthers= */ false);
+            return new Claim(StreamId.of(spec), spec.storedSubjects());
         }
 
         static Optional<Claim> ofEdit(StreamId stream, List<StreamSettingChange> changes) {
             return changes.stream()
                     .filter(change -> change.setting().equals("subjects"))
-                    .map(change -> new Claim(
-                            stream, change.newTexts(), !change.droppedSubjects().isEmpty()))
+                    .map(change -> new Claim(stream, change.newTexts()))
                     .findFirst();
         }
     }
@@ -71,7 +67,7 @@ public final class SubjectClaims {
     }
 
     Stream<Refusal> findRefusals(Claim claim) {
-        return Stream.concat(refuseOverlap(claim).stream(), refuseExchange(claim).stream());
+        return refuseOverlap(claim).stream();
     }
 
     private Optional<Refusal> refuseOverlap(Claim claim) {
@@ -82,13 +78,12 @@ public final class SubjectClaims {
                 Choose other subjects, or declare that stream without them.""", claim.stream(), holder));
     }
 
-    private Optional<Refusal> refuseExchange(Claim claim) {
-        return edited.findOther(claim)
-                .filter(holder -> claim.releasesOthers())
-                .map(holder -> Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
-                        Stream `%s` cannot take subjects from stream `%s` while it gives up others.
-
-                        Apply two separate changes: first remove the subjects, then add them.""", claim.stream(), holder));
+    /** Returns the subjects of a claim that other streams must give up first. */
+    List<String> findTaken(Claim claim) {
+        return claim.subjects().stream()
+                .filter(subject -> edited.findOther(new Claim(claim.stream(), List.of(subject)))
+                        .isPresent())
+                .toList();
     }
 
     /** The current subjects of some streams, by account. */
@@ -104,8 +99,8 @@ public final class SubjectClaims {
         Optional<StreamId> findOther(Claim claim) {
             SubjectTrie<StreamId> held = byAccount.getOrDefault(claim.stream().account(), new SubjectTrie<>());
             return claim.subjects().stream()
-                    .flatMap(subject -> Stream.ofNullable(held.findOverlap(subject)))
-                    .filter(holder -> !holder.equals(claim.stream()))
+                    .flatMap(subject ->
+                            Stream.ofNullable(held.findOverlap(subject, holder -> !holder.equals(claim.stream()))))
                     .findFirst();
         }
     }
