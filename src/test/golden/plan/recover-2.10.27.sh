@@ -1,6 +1,7 @@
 #!/bin/sh
 # Fail over from site us (permanently lost)
 # plan sha256:987ae1633003ff28393f7c9ce10fe3cd8848e7f7ada22a6f8582d0ba353e5257
+# This plan leaves out: any edits of the topology.
 # Data at risk
 #   STREAM    MESSAGES  AT RISK                    CAUSE
 #   APP/usr3  unknown   all messages               no replica left

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerHealth;
@@ -61,7 +62,13 @@ final class SnapshotForecast {
                         before.servers().stream().filter(server -> !end.nodes().containsKey(server.name())))
                 .toList();
         MetaGroup meta = before.hasNoMetaGroup() ? before.meta() : projected.meta();
-        return before.with(servers, meta, new StreamForecast(input, plan, start, end, restarted).streams());
+        List<Gap> gaps = before.gaps().stream()
+                .filter(gap -> started.stream().noneMatch(gap::isAboutServer))
+                .filter(gap -> start.meta().peers().stream()
+                        .noneMatch(peer -> gap.isAboutServer(peer) && !end.meta().peers().contains(peer)))
+                .toList();
+        return before.with(servers, meta, new StreamForecast(input, plan, start, end, restarted).streams())
+                .withGaps(gaps);
     }
 
     private ServerState toServer(ServerState modelled) {
