@@ -55,6 +55,11 @@ record ImpactText(StatusInputs inputs) {
             sentences.add(Messages.format(
                     "%s [work queue holds|work queues hold] messages that no consumer will receive.", stranded));
         }
+        long unseen = inputs.countStreams(Condition.EXISTENCE_UNKNOWN);
+        if (unseen > 0) {
+            sentences.add(Messages.format(
+                    "%s declared [stream is|streams are] either on unreachable servers or not created yet.", unseen));
+        }
         long missing = inputs.countStreams(Condition.MISSING);
         if (missing > 0) {
             sentences.add(Messages.format("%s declared [stream does|streams do] not exist.", missing));

@@ -54,6 +54,18 @@ record StreamStatusReader(CheckContext context) {
     }
 
     private StreamStatus statusOf(Key key, List<Problem> problems) {
+        String path = DisplayedNames.stream(context.snapshot().accountName(key.account()), key.name());
+        if (Problem.containsKind(problems, ProblemKind.NO_REACHABLE_REPLICA)
+                && !context.hasSeenStream(key.account(), key.name())) {
+            return new StreamStatus(
+                    path,
+                    Condition.EXISTENCE_UNKNOWN,
+                    0,
+                    configuredReplicas(key, null),
+                    Writable.UNKNOWN,
+                    List.of("no reachable replica, or never created"),
+                    List.of());
+        }
         StreamState stream =
                 context.snapshot().stream(key.account(), key.name()).orElse(null);
         var conditions = new TreeSet<>(Set.of(Condition.OK));
@@ -67,7 +79,7 @@ record StreamStatusReader(CheckContext context) {
             details.add("leader's storage is full");
         }
         return new StreamStatus(
-                DisplayedNames.stream(context.snapshot().accountName(key.account()), key.name()),
+                path,
                 conditions.first(),
                 stream == null ? 0 : countRunningPeers(stream),
                 configuredReplicas(key, stream),

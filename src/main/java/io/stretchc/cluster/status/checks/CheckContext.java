@@ -77,6 +77,11 @@ public record CheckContext(
         return topology.backbone();
     }
 
+    /** Returns whether this snapshot or an earlier one shows that a stream was created. */
+    public boolean hasSeenStream(String account, String name) {
+        return Stream.of(snapshot, previous, baseline).anyMatch(s -> s != null && s.knowsStream(account, name));
+    }
+
     /** Finds a stream in the baseline snapshot. */
     Optional<StreamState> findInBaseline(StreamState stream) {
         return Optional.ofNullable(baseline).flatMap(s -> s.stream(stream.account(), stream.name()));

@@ -107,11 +107,16 @@ public final class StreamChecks {
             } else if (unreachable == 0 || (listedAccounts.contains(account) && !isListed)) {
                 findings.addStreamProblem(
                         IV201, STREAM_MISSING, account, name, List.of(), "The stream is declared, but does not exist.");
-            } else {
+            } else if (context.hasSeenStream(account, name)) {
                 findings.addStreamProblem(
                         IV201, NO_REACHABLE_REPLICA, account, name, List.of(), text("""
                         The stream is declared, but no reachable server has a replica. %s [server is|servers are]
                         unreachable.""", unreachable));
+            } else {
+                findings.addStreamProblem(
+                        IV201, NO_REACHABLE_REPLICA, account, name, List.of(), text("""
+                        The stream is declared, but no reachable server has a replica. %s [server is|servers are]
+                        unreachable, so it is unknown whether the stream was ever created.""", unreachable));
             }
         }
     }

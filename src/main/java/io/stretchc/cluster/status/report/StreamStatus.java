@@ -26,6 +26,8 @@ public record StreamStatus(
         OFFLINE("offline"),
         NO_QUORUM("no quorum"),
         NO_LEADER("no leader"),
+        /** It is declared and has no reachable replica, but nothing shows whether it was ever created. */
+        EXISTENCE_UNKNOWN("unknown"),
         MISSING("missing"),
         DEGRADED("degraded"),
         DRIFTED("drifted"),
@@ -56,7 +58,7 @@ public record StreamStatus(
     public enum Writable {
         YES("yes"),
         NO("no"),
-        /** Its leader was not observed, or it is close to a limit at which it rejects messages. */
+        /** It or its leader was not observed, or it is close to a limit at which it rejects messages. */
         UNKNOWN("unknown"),
         /** The stream does not exist. */
         NOT_APPLICABLE("-");

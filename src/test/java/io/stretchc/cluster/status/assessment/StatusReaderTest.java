@@ -18,8 +18,10 @@ import io.stretchc.cluster.status.ProblemKind;
 import io.stretchc.cluster.status.Remedy;
 import io.stretchc.cluster.status.report.ClusterState;
 import io.stretchc.cluster.status.report.ClusterStatus;
+import io.stretchc.cluster.status.report.Health;
 import io.stretchc.cluster.status.report.MetaStatus;
 import io.stretchc.cluster.status.report.ServerStatus;
+import io.stretchc.cluster.status.report.StreamStatus;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -614,14 +616,40 @@ final class StatusReaderTest {
     }
 
     @Test
-    void declaredStreamOfAnUnlistedAccountMayBeOfflineWithFewerReplicasThanDeclared() {
+    void declaredStreamOfAnUnlistedAccountIsUnknownAndStillReported() {
         ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").account = "OTHER";
 
-        assertThat(kindsOfUnreportedStreams(ClusterFixture.TOPOLOGY, world.killed("us_3")))
+        ClusterStatus status = world.killed("us_3").status();
+
+        assertThat(status.overview().streams())
+                .filteredOn(stream -> stream.path().equals("APP/foo"))
+                .extracting(stream -> stream.condition().title(), StreamStatus::writable)
+                .containsExactly(tuple("unknown", StreamStatus.Writable.UNKNOWN));
+        assertThat(status.overview().health()).isEqualTo(Health.DEGRADED);
+        assertThat(status.overview().impact())
+                .isEqualTo("1 of 2 streams may reject writes. 1 declared stream is either on unreachable servers or not"
+                        + " created yet.");
+        assertThat(kindsOfUnreportedStreams(ClusterFixture.TOPOLOGY, world))
                 .containsExactly(ProblemKind.NO_REACHABLE_REPLICA);
         assertThat(kindsOfUnreportedStreams(ClusterFixture.TOPOLOGY, world.leaderless()))
                 .containsExactly(ProblemKind.NO_REACHABLE_REPLICA);
+    }
+
+    @Test
+    void declaredStreamOfAnUnlistedAccountIsCriticalIfAnEarlierSnapshotHasIt() {
+        ClusterSnapshot earlier = ClusterFixture.healthy().snapshot();
+        ClusterFixture world = ClusterFixture.healthy();
+        world.stream("foo").account = "OTHER";
+
+        ClusterStatus status = StatusReader.read(
+                ClusterFixture.TOPOLOGY, world.killed("us_3").snapshot(), earlier, "stretch.yaml", List.of());
+
+        assertThat(status.overview().streams())
+                .filteredOn(stream -> stream.path().equals("APP/foo"))
+                .extracting(StreamStatus::condition, StreamStatus::writable)
+                .containsExactly(tuple(StreamStatus.Condition.DATA_AT_RISK, StreamStatus.Writable.NO));
+        assertThat(status.overview().health()).isEqualTo(Health.CRITICAL);
     }
 
     @Test
