@@ -8,7 +8,9 @@ import io.nats.client.JetStreamManagement;
 import io.nats.client.Message;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.Mirror;
 import io.nats.client.api.StreamConfiguration;
+import io.stretchc.recovery.plan.context.Lists;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up a stream with three replicas whose consumers have one replica each, and so are spread over the servers. */
-@Tag("long")
 final class BackupConsumersIT {
     private static final List<String> CONSUMERS =
             IntStream.rangeClosed(1, 15).mapToObj(i -> "c" + i).toList();
@@ -38,15 +39,17 @@ final class BackupConsumersIT {
             accounts:
               - { name: SYS, system: true, users: [{ user: sys, password: { env: PW }, context: { name: sys } }] }
               - { name: APP, users: [{ user: app, password: { env: PW }, context: { name: app } }] }
+              - { name: SHOP, users: [{ user: shop, password: { env: PW }, context: { name: shop } }] }
             """;
 
     @TempDir
     private Path home = Path.of("");
 
     @Test
+    @Tag("long")
     void consumersMissingFromTheArchiveAreRestoredWithTheirPositions() throws Exception {
         try (RealCluster cluster = boot("2.12.15");
-                TestClient client = connect()) {
+                TestClient client = connect("app")) {
             assertThat(cluster.names()).hasSize(3);
             JetStreamManagement streams = createStreamWithConsumers(client);
 
@@ -62,9 +65,76 @@ final class BackupConsumersIT {
     }
 
     @Test
+    void aBackupIsRestoredIntoAnotherAccountUnlessItsStreamsAreInTheWay() throws Exception {
+        assertRestoredIntoAnotherAccount("2.12.15");
+    }
+
+    /** From 2.15 on, an archive has another format. */
+    @Test
+    @Tag("long")
+    void anArchiveOfMessagesIsRestoredIntoAnotherAccount() throws Exception {
+        assertRestoredIntoAnotherAccount("2.15.4");
+    }
+
+    private void assertRestoredIntoAnotherAccount(String version) throws Exception {
+        try (RealCluster cluster = boot(version);
+                TestClient app = connect("app");
+                TestClient shop = connect("shop")) {
+            assertThat(cluster.names()).hasSize(3);
+            JetStreamManagement old = createStreamWithConsumers(app);
+            JetStreamManagement target = shop.connection().jetStreamManagement();
+            old.addStream(mirror("M", "S"));
+            target.addStream(
+                    StreamConfiguration.builder().name("OTHER").subjects("s.c1").build());
+            runExpecting(0, "backup", topology(), "--out", backups());
+
+            assertThat(restoreIntoShop(1).err()).contains("several accounts", "`--account`");
+            assertThat(restoreIntoShop(4, "--account", "APP").err()).contains("`SHOP/S`", "overlap", "`OTHER`");
+            assertThat(target.getStreamNames()).containsExactly("OTHER");
+            target.deleteStream("OTHER");
+            target.addStream(StreamConfiguration.builder()
+                    .name("S")
+                    .subjects("unrelated")
+                    .build());
+            assertThat(restoreIntoShop(4, "--account", "APP", "--stream", "M").err())
+                    .contains("`SHOP/M` would copy from `SHOP/S`");
+            target.deleteStream("S");
+            restoreIntoShop(0, "--account", "APP");
+
+            assertThat(target.getConsumerNames("S")).containsExactlyInAnyOrderElementsOf(CONSUMERS);
+            for (String consumer : CONSUMERS) {
+                assertThat(pullNext(shop, consumer).getData()).as(consumer).containsExactly(2);
+            }
+            assertThat(shop.connection()
+                            .jetStream()
+                            .publish("s.new", new byte[] {3})
+                            .getSeqno())
+                    .isEqualTo(31);
+            await().ignoreExceptions()
+                    .untilAsserted(() ->
+                            assertThat(target.getMessage("M", 31).getData()).containsExactly(3));
+            assertThat(old.getStreamInfo("S").getStreamState().getMsgCount()).isEqualTo(30);
+            assertThat(pullNext(app, "c1").getData()).containsExactly(2);
+        }
+    }
+
+    private static StreamConfiguration mirror(String name, String origin) {
+        return StreamConfiguration.builder()
+                .name(name)
+                .mirror(Mirror.builder().sourceName(origin).build())
+                .build();
+    }
+
+    private CommandRun restoreIntoShop(int code, String... options) {
+        List<String> command = List.of("restore-stream", backups(), "--topology", topology(), "--to-account", "SHOP");
+        return runExpecting(code, Lists.concat(command, List.of(options)).toArray(String[]::new));
+    }
+
+    @Test
+    @Tag("long")
     void aConsumerWithoutALeaderIsNamedAndDoesNotBlockTheBackup() throws Exception {
         try (RealCluster cluster = boot("2.15.4");
-                TestClient client = connect()) {
+                TestClient client = connect("app")) {
             JetStreamManagement streams = createStreamWithConsumers(client);
             var leaders = new TreeMap<String, String>();
             streams.getConsumers("S")
@@ -150,9 +220,9 @@ final class BackupConsumersIT {
         return RealCluster.boot(Binaries.of(version), out.resolve("C"), home, Map.of("PW", "a-password"));
     }
 
-    private static TestClient connect() {
+    private static TestClient connect(String user) {
         return TestClient.connect(RealCluster.clientOptions("127.0.0.1:23611", "127.0.0.1:23612", "127.0.0.1:23613")
-                .userInfo("app", "a-password")
+                .userInfo(user, "a-password")
                 .build());
     }
 

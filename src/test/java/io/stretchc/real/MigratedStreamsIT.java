@@ -143,8 +143,8 @@ final class MigratedStreamsIT {
         cluster.assertRefused(renamed + declaredStream("SHOP"), "restore them into the new account");
         cluster.change(PLAIN + ACCOUNT.formatted("SHOP", "shop") + DECLARED);
         cluster.backUp();
+        cluster.restore(cluster.file("backups"), "--to-account", "SHOP");
         for (String stream : STREAMS) {
-            cluster.nats("shop", "restore", "backups/APP/" + stream);
             cluster.nats("app", "rm", "--force", stream);
         }
         cluster.change(renamed + declaredStream("SHOP"));
@@ -159,15 +159,13 @@ final class MigratedStreamsIT {
         String both = global + ACCOUNT.formatted("SHOP", "shop");
         RefusedDeployment cluster = RefusedDeployment.start(home, global);
 
-        cluster.assertRefused(both, "nats stream restore");
+        cluster.assertRefused(both, "stretchc restore-stream --to-account");
+        cluster.backUp();
         for (String stream : STREAMS) {
-            cluster.nats("app", "backup", stream, stream);
             cluster.nats("app", "rm", "--force", stream);
         }
         cluster.change(both);
-        for (String stream : STREAMS) {
-            cluster.nats("shop", "restore", stream);
-        }
+        cluster.restore(cluster.file("backups"), "--account", "$G", "--to-account", "SHOP");
         cluster.planAndApply("--restart");
 
         cluster.assertClientsContinue(1, "shop");

@@ -5,6 +5,7 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.backups.codec.BackupFile;
 import io.stretchc.backups.codec.ReplicaStores;
 import io.stretchc.backups.codec.StreamInspector;
 import io.stretchc.backups.manifest.BackupManifest;
@@ -12,11 +13,13 @@ import io.stretchc.backups.store.Accounts;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.backups.store.BackupSearch;
 import io.stretchc.backups.store.ConsumerRestore;
+import io.stretchc.backups.store.RestoreConflicts;
 import io.stretchc.backups.store.StoredBackup;
 import io.stretchc.backups.store.TransferException;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.ClusterConnectionSettings;
@@ -34,7 +37,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -47,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory the directory of one backup, or a directory with several below it
  * @param account restores only the backups of this account; for a backup without a manifest, the target account
+ * @param toAccount the account to restore into; null for that of each backup
  * @param streams restores only the streams with these names; empty for all
  * @param tags the placement tags to use; empty for those in the backup
  * @param cluster the cluster to place the streams in; null for the one in the backup
@@ -57,6 +60,7 @@ public record RestoreRun(
         Console console,
         String directory,
         @Nullable String account,
+        @Nullable String toAccount,
         List<String> streams,
         List<String> tags,
         @Nullable String cluster,
@@ -73,6 +77,12 @@ public record RestoreRun(
 
     /** A verified backup, and the account into which it is restored. */
     private record PendingRestore(String account, StoredBackup.Verified backup) {
+        boolean isOfSameAccount() {
+            return backup.manifest()
+                    .filter(manifest -> manifest.account().equals(account))
+                    .isPresent();
+        }
+
         String stream() {
             return backup.file().stream();
         }
@@ -95,6 +105,7 @@ public record RestoreRun(
 
     public ExitCode run() throws QueryFault, CredentialsException, BackupException {
         List<BackupSearch.Candidate> candidates = selectBackups();
+        checkOneSourceAccount(candidates);
         ClusterConnectionSettings credentials = checkOnly ? null : connection.findCredentials(console, topology);
         var restores = new ArrayList<PendingRestore>();
         boolean anyDamaged = false;
@@ -120,6 +131,7 @@ public record RestoreRun(
             ServerVersion version = oldestServerVersion(system);
             checkRestorable(restores, accounts, version);
             warnOfRepeatedSourcing(restores, accounts, version);
+            warnOfLeftOrigins(restores);
             for (PendingRestore pending : restores) {
                 restore(pending, accounts, new ReplicaStores(system));
             }
@@ -162,6 +174,21 @@ public record RestoreRun(
         return selected;
     }
 
+    /** One tenant's messages must not reach another's account only because they are in the same directory. */
+    private void checkOneSourceAccount(List<BackupSearch.Candidate> candidates) throws BackupException {
+        List<String> sources = candidates.stream()
+                .map(BackupSearch.Candidate::account)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+        if (toAccount != null && sources.size() > 1) {
+            throw new BackupException(Messages.format("""
+                    cannot restore several accounts into `%s`: `%s` has backups of %s
+
+                    Select one with `--account`, or pass its directory.""", toAccount, directory, sources));
+        }
+    }
+
     /**
      * An unreadable backup is selected so that it is reported. Without a manifest, any account may be the right one.
      */
@@ -174,11 +201,14 @@ public record RestoreRun(
     }
 
     /**
-     * Returns the account of {@code --account}, or else that of the manifest, or else that of the parent directory if
-     * there are credentials for it, or else the only account with credentials.
+     * Returns the account of {@code --to-account} or {@code --account}, or else that of the manifest, or else that of
+     * the parent directory if there are credentials for it, or else the only account with credentials.
      */
     private String targetAccount(BackupSearch.Candidate candidate, @Nullable ClusterConnectionSettings credentials)
             throws BackupException {
+        if (toAccount != null) {
+            return toAccount;
+        }
         if (account != null) {
             return account;
         }
@@ -218,18 +248,22 @@ public record RestoreRun(
     private void checkRestorable(List<PendingRestore> restores, Accounts accounts, @Nullable ServerVersion version)
             throws QueryFault {
         var refusals = new ArrayList<String>();
-        var listedAccounts = new HashSet<String>();
-        var existingStreams = new HashSet<StreamId>();
+        for (String name :
+                restores.stream().map(PendingRestore::account).distinct().toList()) {
+            List<PendingRestore> inAccount = restores.stream()
+                    .filter(pending -> pending.account().equals(name))
+                    .toList();
+            RestoreConflicts conflicts =
+                    RestoreConflicts.inAccount(name, new StreamInspector(accounts.query(name)), filesOf(inAccount));
+            for (PendingRestore pending : inAccount) {
+                refusals.addAll(
+                        conflicts.findForNameAndSubjects(pending.backup().file()));
+                if (changesAccount(pending)) {
+                    refusals.addAll(conflicts.findForOrigins(pending.backup().file()));
+                }
+            }
+        }
         for (PendingRestore pending : restores) {
-            if (listedAccounts.add(pending.account())) {
-                new StreamInspector(accounts.query(pending.account()))
-                        .streamNames()
-                        .forEach(name -> existingStreams.add(new StreamId(pending.account(), name)));
-            }
-            if (existingStreams.contains(pending.streamId())) {
-                refusals.add(Messages.format(
-                        "Stream `%s` already exists. To replace it, delete it first.", pending.streamId()));
-            }
             Optional.ofNullable(version)
                     .flatMap(v -> pending.backup().findRestoreObstacle(v))
                     .ifPresent(refusals::add);
@@ -238,6 +272,31 @@ public record RestoreRun(
         if (!refusals.isEmpty()) {
             throw new CommandExitException(
                     ExitCode.REFUSED, "cannot restore; no changes were made\n\n" + String.join("\n", refusals));
+        }
+    }
+
+    private boolean changesAccount(PendingRestore pending) {
+        return toAccount != null && !pending.isOfSameAccount();
+    }
+
+    private static List<BackupFile> filesOf(List<PendingRestore> restores) {
+        return restores.stream().map(pending -> pending.backup().file()).toList();
+    }
+
+    /** A mirror or a source finds its origin by name in its own account, or through the imports of that account. */
+    private void warnOfLeftOrigins(List<PendingRestore> restores) {
+        List<String> restored = restores.stream().map(PendingRestore::stream).toList();
+        for (PendingRestore pending : restores) {
+            List<String> left = pending.backup().file().origins().stream()
+                    .filter(origin -> origin.isExternal() || !restored.contains(origin.name()))
+                    .map(StreamSource::name)
+                    .distinct()
+                    .toList();
+            if (changesAccount(pending) && !left.isEmpty()) {
+                console.say(Messages.format("""
+                        Warning: stream `%s` copies from %s, and receives no new messages until its account has or imports
+                        [that stream|those streams].""", pending.streamId(), left));
+            }
         }
     }
 

@@ -77,6 +77,16 @@ public record BackupFile(ObjectNode config, JsonNode state) {
         return Math.max(1, ParsedStreamConfig.from(config).replicas());
     }
 
+    public List<String> subjects() {
+        return JsonText.texts(config.path("subjects"));
+    }
+
+    /** Returns the origin of a mirror, or the sources. */
+    public List<StreamSource> origins() {
+        ParsedStreamConfig parsed = ParsedStreamConfig.from(config);
+        return parsed.mirror().map(List::of).orElseGet(parsed::sources);
+    }
+
     /** Returns the names of the stream's sources. The origin of a mirror is not among them. */
     public List<String> sources() {
         return sources(config);

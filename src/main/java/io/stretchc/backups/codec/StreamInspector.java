@@ -1,6 +1,7 @@
 package io.stretchc.backups.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.backups.manifest.BackupManifest.Position;
 import io.stretchc.backups.manifest.BackupManifest.State;
@@ -9,6 +10,8 @@ import io.stretchc.cluster.observe.JetStreamList;
 import io.stretchc.cluster.observe.JetStreamList.ListingException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.hash.Sha256;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -134,6 +137,31 @@ public record StreamInspector(ClusterQuery account) {
         } catch (ListingException e) {
             throw QueryFault.lost("Cannot list the streams of the account: " + e.getMessage() + ".");
         }
+    }
+
+    /** Lists the streams with a subject that overlaps this one, including those without a leader. */
+    public List<String> findStreamsWith(String subject) throws QueryFault {
+        String filter = JsonText.toLine(JsonNodeFactory.instance.objectNode().put("subject", subject));
+        JsonNode answer =
+                account.ask("$JS.API.STREAM.NAMES", filter, REQUEST_TIMEOUT).tree();
+        if (!answer.has("total") || answer.has("error")) {
+            throw QueryFault.lost(Messages.format("Cannot list the streams with the subject `%s`.", subject));
+        }
+        var streams = new ArrayList<String>();
+        for (String stream : JsonText.texts(answer.path("streams"))) {
+            if (mayHaveSubjects(stream)) {
+                streams.add(stream);
+            }
+        }
+        return streams;
+    }
+
+    /** The meta leader takes the name of a stream without subjects, such as a mirror, for its subject. */
+    private boolean mayHaveSubjects(String stream) throws QueryFault {
+        JsonNode config = account.ask("$JS.API.STREAM.INFO." + stream, "", REQUEST_TIMEOUT)
+                .tree()
+                .path("config");
+        return !config.isObject() || !config.path("subjects").isEmpty();
     }
 
     /** Lists the sources of each stream that has a leader. The result may be incomplete. */

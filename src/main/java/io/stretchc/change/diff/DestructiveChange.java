@@ -138,7 +138,7 @@ public enum DestructiveChange {
             again if you revert the change.""",
             StreamMigration.withPrecautions("""
             Keep the account. To rename it, add the new account, back up the streams with `stretchc backup`,
-            and restore them into the new account with `nats stream restore`. Then delete the old
+            and restore them into the new account with `stretchc restore-stream --to-account`. Then delete the old
             streams with `nats stream rm`, and remove the old account.""")),
 
     /** The first account is added beside the global one. */
@@ -152,9 +152,8 @@ public enum DestructiveChange {
             The global account has JetStream only beside the system account. A server stops serving its streams
             when it next starts. They stay on disk, and are available again if you revert the change.""",
             StreamMigration.withPrecautions("""
-            To add an account, move the streams: save each with `nats stream
-            backup`, delete it with `nats stream rm`, apply this change, and run `nats stream restore` as a user of
-            the new account.""")),
+            To add an account, move the streams: back them up with `stretchc backup`, delete each with `nats stream rm`,
+            apply this change, and run `stretchc restore-stream --to-account` with the new account.""")),
 
     /** Any other change that is destructive in a cluster, such as a new name for the system account. */
     OTHER(

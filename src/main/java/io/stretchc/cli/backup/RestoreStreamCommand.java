@@ -22,14 +22,15 @@ import picocli.CommandLine.Parameters;
         name = "restore-stream",
         description = {
             "Restore streams and their consumers from backups of `stretchc backup` or the nats CLI.",
-            "Verifies all backups first. If one is corrupt or incomplete, or a stream already exists, no changes are"
-                    + " made. Waits until each stream is fully replicated. Streams keep their names: nats-server"
-                    + " cannot rename them during a restore."
+            "Verifies all backups first. If one is corrupt or incomplete, or another stream has its name or"
+                    + " subjects, no changes are made. Waits until each stream is fully replicated. Streams keep their"
+                    + " names: nats-server cannot rename them during a restore."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc restore-stream backups/monday/acc1/foo --topology topologies/stretch.yaml",
-            "  stretchc restore-stream backups/monday --account acc1 --stream foo --tag dc:2 --context admin"
+            "  stretchc restore-stream backups/monday --account acc1 --stream foo --tag dc:2 --context admin",
+            "  stretchc restore-stream backups/monday --account '$G' --to-account SHOP --topology prod.yaml"
         })
 public final class RestoreStreamCommand extends AbstractCommand {
 
@@ -47,6 +48,12 @@ public final class RestoreStreamCommand extends AbstractCommand {
             paramLabel = "ACCOUNT",
             description = "Restore only this account. Also the target account for backups that do not record one.")
     private @Nullable String account;
+
+    @Option(
+            names = "--to-account",
+            paramLabel = "ACCOUNT",
+            description = "Restore into this account instead of the one that was backed up.")
+    private @Nullable String toAccount;
 
     @Option(names = "--stream", paramLabel = "STREAM", description = "Restore only streams with this name; repeatable.")
     private List<String> streams = List.of();
@@ -73,6 +80,7 @@ public final class RestoreStreamCommand extends AbstractCommand {
                         console,
                         directory,
                         account,
+                        toAccount,
                         streams,
                         tags,
                         cluster,
