@@ -110,6 +110,7 @@ public final class Main {
                 .setColorScheme(
                         CommandLine.Help.defaultColorScheme(console.colour().out() ? Ansi.ON : Ansi.OFF))
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setAllowSubcommandsAsOptionParameters(true) // as in `plan --only replace` or `plan --lost home`
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(helpWidth(console))
                 .setParameterExceptionHandler(new UsageErrorHandler(console.messageScreen()))

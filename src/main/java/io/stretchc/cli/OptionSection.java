@@ -19,6 +19,10 @@ enum OptionSection {
     static final Map<String, Set<String>> ADVANCED_OPTIONS = Map.of(
             "plan",
                     Set.of(
+                            "--only",
+                            "--by",
+                            "--stream",
+                            "--undo",
                             "--technique",
                             "--target",
                             "--restart",

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Checks that the reference pages match the program, that all links resolve, and that the index reaches every page. */
 class HandbookTest {
@@ -40,25 +41,38 @@ class HandbookTest {
     @Test
     void theCommandReferenceMatchesTheHelp() {
         var page = new StringBuilder("# Command reference\n\n" + GENERATED_NOTICE);
-        HelpTest.listedCommands().forEach(command -> appendCommand("##", command, page));
+        HelpTest.listedCommands().forEach(command -> appendCommand(command, page));
         page.append("""
 
-            ## Scenario subcommands of plan
+            ## Subcommands of plan
 
-            `stretchc plan` selects the scenario from the state of the cluster. Use one of these subcommands only to
-            force a scenario, or for an option that only the subcommand has.
+            Each subcommand is another spelling of the options of plain `plan` that select one stage. Its other options
+            have the same names in both.
+
+            | Subcommand | Plain `plan` | Purpose |
+            |---|---|---|
             """);
-        HelpTest.scenarioCommands().forEach(command -> appendCommand("###", command, page));
+        HelpTest.subcommandsOfPlan().forEach(command -> appendSubcommandRow(command, page));
         appendSharedOptions("Connection options", "All commands that connect to a cluster", CONNECTION_OPTIONS, page);
         appendSharedOptions("Global options", "All commands", GLOBAL_OPTIONS, page);
         new GoldenFile(DOCS.resolve("reference/commands.md")).assertMatches(page.toString());
     }
 
-    private static void appendCommand(String level, List<String> command, StringBuilder page) {
+    private static void appendSubcommandRow(CommandSpec command, StringBuilder page) {
+        String usage = HelpLayout.synopsis(command).replaceAll("^Usage: plan | \\[OPTION...]| TOPOLOGY\n", "");
+        String aliases = Stream.of(command.aliases())
+                .map(alias -> ", also as `" + alias + "`")
+                .collect(Collectors.joining());
+        String[] description = command.usageMessage().description();
+        String plain = description[1].replaceAll("^Same as `stretchc plan |`\\.$", "");
+        page.append("| `%s`%s | `%s` | %s |\n".formatted(usage, aliases, plain, description[0]));
+    }
+
+    private static void appendCommand(List<String> command, StringBuilder page) {
         String help = GLOBAL_OPTIONS.matcher(HelpTest.help(command).out()).replaceFirst("");
         Matcher connectionOptions = CONNECTION_OPTIONS.matcher(help);
         boolean connects = connectionOptions.find();
-        page.append(("\n" + level + " stretchc " + String.join(" ", command)).stripTrailing())
+        page.append(("\n## stretchc " + String.join(" ", command)).stripTrailing())
                 .append("\n\n```text\n")
                 .append(connectionOptions.replaceFirst(""))
                 .append("```\n");

@@ -3,6 +3,7 @@ package io.stretchc.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.cli.plan.PlanCommand;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import java.util.ArrayList;
@@ -14,12 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Tests the help of every command, and the completion script. */
 class HelpTest {
     private static final Pattern LISTED = Pattern.compile("(?m)^  ([a-z-]+)  +\\S");
 
-    /** Returns each command as its list of arguments; the top-level command is the empty list. */
     private static final List<String> SCENARIO_NAMES = List.of(
             "recover bridge restore return readmit purge fallback replace home refill converge failback upgrade evacuate"
                     .split(" ", -1));
@@ -38,7 +40,12 @@ class HelpTest {
         return Stream.concat(Stream.of(command), subcommands.flatMap(HelpTest::withListedSubcommands));
     }
 
-    static Stream<List<String>> scenarioCommands() {
+    static Stream<CommandSpec> subcommandsOfPlan() {
+        return new CommandLine(new PlanCommand())
+                .getSubcommands().values().stream().distinct().map(CommandLine::getCommandSpec);
+    }
+
+    private static Stream<List<String>> scenarioCommands() {
         return SCENARIO_NAMES.stream().map(name -> List.of("plan", name));
     }
 
@@ -106,7 +113,6 @@ class HelpTest {
                 .map(w -> PlannedScenario.of(w, "2.10.27").plan().scenario());
     }
 
-    /** {@code apply} suggests this command when a plan is stale. */
     @ParameterizedTest
     @MethodSource("scenarios")
     void theArgumentsOfEveryScenarioCanBeParsed(Scenario scenario) {

@@ -61,6 +61,20 @@ class ManualCommandsTest {
     }
 
     @Test
+    void noPageUsesASubcommandOfPlan() throws IOException {
+        List<String> subcommands = HelpTest.subcommandsOfPlan()
+                .flatMap(command -> command.names().stream())
+                .toList();
+        for (ManualPage page : ManualPage.readAll()) {
+            assertThat(Stream.concat(page.blockCommands(), page.inlineCommands()))
+                    .as("%s", page.path())
+                    .noneMatch(command -> command.size() > 1
+                            && command.get(0).equals("plan")
+                            && subcommands.contains(command.get(1)));
+        }
+    }
+
+    @Test
     void anUnknownOptionIsDetected() {
         var page = new ManualPage(README, "```sh\nuntil ./stretchc status prod.yaml --nonsense; do :; done\n```\n");
 
@@ -153,6 +167,9 @@ class ManualCommandsTest {
                 SystemClock.sinceNow());
         var commandLine = new CommandLine(new StretchcCommand(console));
         StretchcCommand.subcommandsFor(arguments).forEach(commandLine::addSubcommand);
-        return commandLine.setCaseInsensitiveEnumValuesAllowed(true).parseArgs(arguments.toArray(String[]::new));
+        return commandLine
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setAllowSubcommandsAsOptionParameters(true)
+                .parseArgs(arguments.toArray(String[]::new));
     }
 }

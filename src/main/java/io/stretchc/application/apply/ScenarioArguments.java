@@ -7,11 +7,9 @@ import io.stretchc.recovery.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * The arguments of {@code stretchc plan} that request a scenario again. They name its subcommand only if plain
- * {@code plan} has no option for a choice that the operator made.
- */
+/** The options of {@code stretchc plan} that request a scenario again. */
 final class ScenarioArguments implements Scenario.Visitor<List<String>> {
     @Override
     public List<String> recover(Scenario.Recover scenario) {
@@ -44,7 +42,7 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
 
     @Override
     public List<String> replace(Scenario.Replace scenario) {
-        return scenario.by() == null ? List.of("--lost", scenario.server().text()) : scenario.words();
+        return withOptions(scenario, "--lost", scenario.server().text());
     }
 
     /** Only this option passes the servers of {@code --from} to this scenario. */
@@ -55,7 +53,7 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
 
     @Override
     public List<String> fallback(Scenario.Fallback scenario) {
-        return scenario.options().isEmpty() ? List.of() : scenario.words();
+        return scenario.options().isEmpty() ? List.of() : withOptions(scenario, "--only", "re-replicate");
     }
 
     @Override
@@ -107,5 +105,10 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
     @Override
     public List<String> updateHosts(Scenario.UpdateHosts scenario) {
         return List.of();
+    }
+
+    private static List<String> withOptions(Scenario scenario, String option, String value) {
+        return Stream.concat(Stream.of(option, value), scenario.options().stream())
+                .toList();
     }
 }

@@ -322,31 +322,30 @@ record DrillSession(
     /**
      * Creates and applies the plan for a change or a failover.
      *
-     * @param arguments the arguments after {@code plan}
      * @return false if it is a temporary failover, which this server version does not support
      */
-    boolean planAndApply(String... arguments) throws DrillException {
-        return planAndApplyOnce(List.of(arguments), Milestone.Kind.PLANNED, Milestone.Kind.APPLIED);
+    boolean planAndApply(DrillPlan plan) throws DrillException {
+        return planAndApplyOnce(plan, Milestone.Kind.PLANNED, Milestone.Kind.APPLIED);
     }
 
     /** Creates and applies the plan that undoes a change or a failover. */
-    void planAndApplyFailback(String... arguments) throws DrillException {
-        planAndApplyOnce(List.of(arguments), Milestone.Kind.FAILBACK_PLANNED, Milestone.Kind.FAILBACK_APPLIED);
+    void planAndApplyFailback(DrillPlan plan) throws DrillException {
+        planAndApplyOnce(plan, Milestone.Kind.FAILBACK_PLANNED, Milestone.Kind.FAILBACK_APPLIED);
     }
 
     /** Moves streams and leaders back to their preferred placement, if any are elsewhere. */
     void restorePlacement() throws DrillException {
-        if (hasWorkFor("home")) {
+        if (hasWorkFor(DrillPlan.PLACEMENT)) {
             progress().begin(DrillPhase.REBALANCE);
-            planAndApplyFailback("home");
+            planAndApplyFailback(DrillPlan.PLACEMENT);
         }
     }
 
     /** A plan that needs a second {@code apply} fails the drill, and so does one that is refused. */
-    private boolean planAndApplyOnce(List<String> arguments, Milestone.Kind planned, Milestone.Kind applied)
+    private boolean planAndApplyOnce(DrillPlan plan, Milestone.Kind planned, Milestone.Kind applied)
             throws DrillException {
-        Path planFile = outputDirectory.resolve(results.nextPlanNumber() + "-" + nameOfPlan(arguments) + "-plan.yaml");
-        boolean created = createPlan(arguments, planFile);
+        Path planFile = outputDirectory.resolve(results.nextPlanNumber() + "-" + plan.name() + "-plan.yaml");
+        boolean created = createPlan(plan, planFile);
         mark(planned);
         if (!created) {
             return false;
@@ -375,21 +374,16 @@ record DrillSession(
         return true;
     }
 
-    /** Names a plan after its subcommand or its first option, for files and stages. */
-    private static String nameOfPlan(List<String> arguments) {
-        return arguments.isEmpty() ? "next" : arguments.get(0).replace("--", "");
-    }
-
     /**
      * Creates a plan.
      *
      * @return false if it is a temporary failover, which this server version does not support
      */
-    private boolean createPlan(List<String> arguments, Path planFile) throws DrillException {
-        String scenario = nameOfPlan(arguments);
-        List<String> command = commandLine(concat(List.of("plan"), arguments), "-o", planFile.toString());
-        boolean mustBeRefused = scenario.equals("bridge") && !supportsTemporaryFailover();
-        CommandResult result = shell.run("plan " + scenario, command, mustBeRefused ? ExitCode.REFUSED : ExitCode.OK);
+    private boolean createPlan(DrillPlan plan, Path planFile) throws DrillException {
+        List<String> command = commandLine(plan.command(), "-o", planFile.toString());
+        boolean mustBeRefused = plan.isTemporaryFailover() && !supportsTemporaryFailover();
+        CommandResult result =
+                shell.run("plan " + plan.name(), command, mustBeRefused ? ExitCode.REFUSED : ExitCode.OK);
         if (result.isSuccess()) {
             return true;
         }
@@ -403,9 +397,9 @@ record DrillSession(
         return false;
     }
 
-    /** Returns whether {@code plan} with these arguments would create a plan with steps. */
-    boolean hasWorkFor(String... arguments) {
-        List<String> command = commandLine(concat(List.of("plan"), List.of(arguments)), "--detailed-exitcode");
+    /** Returns whether the plan would have steps. */
+    boolean hasWorkFor(DrillPlan plan) {
+        List<String> command = commandLine(plan.command(), "--detailed-exitcode");
         return shell.runUnrecorded(command).hasExitCode(ExitCode.DIFFERENT);
     }
 

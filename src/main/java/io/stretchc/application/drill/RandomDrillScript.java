@@ -105,7 +105,7 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
         session.hold();
 
         if (drill.permanentLoss()) {
-            List<String> rebuild = drill.sameNames() ? List.of("restore", "--site", lost, "--same-names") : List.of();
+            List<String> rebuild = drill.sameNames() ? List.of("--rebuild", lost, "--same-names") : List.of();
             session.beginInTarget(DrillPhase.REBUILD);
             operator.planAndApply(rebuild, Phase.SECOND);
         } else if (session.supportsTemporaryFailover()) {

@@ -62,7 +62,7 @@ record RotateCaScript() implements DrillScript {
      * leaders.
      */
     private static void applyAndRestartOneServer(DrillSession session, int changeIndex) throws DrillException {
-        session.planAndApply("converge");
+        session.planAndApply(DrillPlan.CHANGES);
         List<ServerModel> servers = session.topology().backbone().voters().stream()
                 .filter(s -> !session.target().site().equals(s.site()))
                 .toList();

@@ -32,16 +32,16 @@ enum ServerLossScript implements DrillScript {
         session.runLabCommand("kill", "kill", server);
         if (this == PERMANENT) {
             session.progress().begin(DrillPhase.REPLACE, label);
-            detectAndApply(session, "replace", server);
+            detectAndApply(session, DrillPlan.replacement(server));
         } else {
             session.progress().begin(DrillPhase.RE_REPLICATE, label);
-            detectAndApply(session, "fallback");
+            detectAndApply(session, DrillPlan.RE_REPLICATION);
             session.awaitViolations(EXPECTED_VIOLATIONS::containsAll);
             session.hold();
             session.progress().begin(DrillPhase.REJOIN, label);
             session.runLabCommand("start", "start", server);
-            awaitWorkFor(session, "fallback", "--undo");
-            session.planAndApplyFailback("fallback", "--undo");
+            awaitWorkFor(session, DrillPlan.RE_REPLICATION.with("--undo"));
+            session.planAndApplyFailback(DrillPlan.RE_REPLICATION.with("--undo"));
         }
         session.restorePlacement();
     }
@@ -61,16 +61,15 @@ enum ServerLossScript implements DrillScript {
         return candidates.get(candidates.size() - 1);
     }
 
-    private static void detectAndApply(DrillSession session, String... planArguments) throws DrillException {
-        awaitWorkFor(session, planArguments);
+    private static void detectAndApply(DrillSession session, DrillPlan plan) throws DrillException {
+        awaitWorkFor(session, plan);
         session.mark(Milestone.Kind.DETECTED);
-        session.planAndApply(planArguments);
+        session.planAndApply(plan);
     }
 
     /** Waits until the planner can see the loss or the return of the server. */
-    private static void awaitWorkFor(DrillSession session, String... planArguments) throws DrillException {
-        DrillShell.await(() -> session.hasWorkFor(planArguments)
-                ? ""
-                : "`plan " + String.join(" ", planArguments) + "` finds no changes");
+    private static void awaitWorkFor(DrillSession session, DrillPlan plan) throws DrillException {
+        DrillShell.await(
+                () -> session.hasWorkFor(plan) ? "" : "`" + String.join(" ", plan.command()) + "` finds no changes");
     }
 }

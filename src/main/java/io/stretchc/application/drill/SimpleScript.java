@@ -52,7 +52,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
         beginChange(session, change);
         session.changeTopology(change);
-        session.planAndApply("converge");
+        session.planAndApply(DrillPlan.CHANGES);
     }
 
     private static void beginChange(DrillSession session, TopologyChange change) {
@@ -68,7 +68,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         }
         session.progress().begin(DrillPhase.CHANGE, session.options().targetTopology());
         session.topologyFile().use(session.options().targetTopology());
-        session.planAndApply("converge");
+        session.planAndApply(DrillPlan.CHANGES);
     }
 
     /** Adds a server to the site, and removes it again. */
@@ -76,14 +76,14 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         applyChange(session, TopologyChange.GROW);
         beginChange(session, TopologyChange.SHRINK);
         session.topologyFile().useOriginal();
-        session.planAndApplyFailback("converge");
+        session.planAndApplyFailback(DrillPlan.CHANGES);
     }
 
     /** Makes a rolling upgrade to the newest version. */
     static void upgrade(DrillSession session) throws DrillException {
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
         session.progress().begin(DrillPhase.UPGRADE, KnownVersions.newest());
-        session.planAndApply("upgrade", "--to", KnownVersions.newest().toString());
+        session.planAndApply(DrillPlan.upgrade(KnownVersions.newest().toString()));
     }
 
     /** Drains the site, stops it for a few seconds, and moves its streams back. */
@@ -92,7 +92,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.moveLeadersIntoSite();
         session.warmUpAndMark(Milestone.Kind.CHANGE_STARTED);
         session.beginInTarget(DrillPhase.DRAIN);
-        session.planAndApply("evacuate", "--site", site);
+        session.planAndApply(DrillPlan.drain(site));
         session.shell().runOrFail("ok-to-stop", session.commandLine(List.of("ok-to-stop"), "--site", site));
         session.beginInTarget(DrillPhase.RESTART);
         session.runLabCommand("stop", "stop", site);
@@ -100,7 +100,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.runLabCommand("start", "start", site);
         session.mark(Milestone.Kind.STARTED_MANUALLY);
         session.beginInTarget(DrillPhase.FAIL_BACK);
-        session.planAndApplyFailback("failback");
+        session.planAndApplyFailback(DrillPlan.END_OF_DRAIN);
     }
 
     /** Kills a server and removes it from the meta group, as if by mistake, and readmits it under its own name. */
@@ -114,7 +114,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         cluster.awaitStreamsCurrentExcept(server);
         session.mark(Milestone.Kind.DETECTED);
         session.progress().begin(DrillPhase.READMIT, "server " + server);
-        session.planAndApply("readmit", server.text());
+        session.planAndApply(DrillPlan.rejoin(server.text()));
     }
 
     /**
@@ -130,7 +130,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.awaitViolations(codes -> codes.contains(META_MEMBERS_INVARIANT));
         session.mark(Milestone.Kind.DETECTED);
         session.progress().begin(DrillPhase.REMOVE_STALE_PEERS);
-        session.planAndApply("purge");
+        session.planAndApply(DrillPlan.STALE_PEERS);
         session.restorePlacement();
     }
 
@@ -148,9 +148,9 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.awaitViolations(codes -> codes.contains(SERVERS_REACHABLE_INVARIANT));
         session.mark(Milestone.Kind.DETECTED);
 
-        List<String> readmit = session.commandLine(List.of("plan", "readmit", server));
+        List<String> readmit = session.commandLine(DrillPlan.rejoin(server).command());
         if (!session.shell().run("readmit", readmit, ExitCode.REFUSED).hasExitCode(ExitCode.REFUSED)) {
-            throw DrillException.violation("`plan readmit` should have refused server " + Messages.quote(server)
+            throw DrillException.violation("`plan --rejoin` should have refused server " + Messages.quote(server)
                     + ": its disk is full, but it is still a peer of the meta group.");
         }
         session.progress().begin(DrillPhase.FREE_DISK, "server " + server);
@@ -186,7 +186,7 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.runLabCommand("create stale peers", "start", server.text());
         session.mark(Milestone.Kind.DETECTED);
         session.progress().begin(DrillPhase.REMOVE_STALE_PEERS);
-        session.planAndApply("purge");
+        session.planAndApply(DrillPlan.STALE_PEERS);
     }
 
     private static void startAndAwaitJoin(DrillSession session, ServerName server) throws DrillException {

@@ -11,16 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Kills the site that has all leaders, fails over, and fails back.
  *
- * @param failoverScenario the scenario of the failover plan
  * @param initialChange a change of the topology before the lab starts; null for none
  * @param withBackup whether a stream exists only in the lost site and is restored from a backup. Messages acknowledged
  *     after the backup are lost, as the loss report says.
  */
-record SiteLossScript(
-        String failoverScenario,
-        Failback failback,
-        @Nullable TopologyChange initialChange,
-        boolean withBackup) implements DrillScript {
+record SiteLossScript(Failback failback, @Nullable TopologyChange initialChange, boolean withBackup)
+        implements DrillScript {
     private static final Duration WRITE_TIME_AFTER_BACKUP = Duration.ofSeconds(2);
 
     /** How the site comes back. */
@@ -34,19 +30,19 @@ record SiteLossScript(
     }
 
     static SiteLossScript temporary() {
-        return new SiteLossScript("bridge", Failback.REJOIN, null, /* withBackup= */ false);
+        return new SiteLossScript(Failback.REJOIN, null, /* withBackup= */ false);
     }
 
     static SiteLossScript permanent(Failback failback) {
-        return new SiteLossScript("recover", failback, null, /* withBackup= */ false);
+        return new SiteLossScript(failback, null, /* withBackup= */ false);
     }
 
     static SiteLossScript permanentWithBackup() {
-        return new SiteLossScript("recover", Failback.REBUILD, null, /* withBackup= */ true);
+        return new SiteLossScript(Failback.REBUILD, null, /* withBackup= */ true);
     }
 
     static SiteLossScript permanentWithFiveReplicas() {
-        return new SiteLossScript("recover", Failback.REBUILD, TopologyChange.FIVE_REPLICAS, /* withBackup= */ false);
+        return new SiteLossScript(Failback.REBUILD, TopologyChange.FIVE_REPLICAS, /* withBackup= */ false);
     }
 
     @Override
@@ -78,28 +74,29 @@ record SiteLossScript(
         String site = session.target().site().text();
         session.moveLeadersIntoSite();
         session.warmUp();
-        var failover = new ArrayList<>(List.of(failoverScenario, "--lost", site));
+        DrillPlan failover =
+                failback == Failback.REJOIN ? DrillPlan.temporaryFailover(site) : DrillPlan.permanentFailover(site);
         if (withBackup) {
             session.progress().begin(DrillPhase.BACK_UP);
             String backups = session.backupDirectory().toString();
-            failover.addAll(List.of("--backups", backups));
+            failover = failover.with("--backups", backups);
             session.shell().runOrFail("backup", session.commandLine(List.of("backup"), "--out", backups));
             DrillShell.pause(WRITE_TIME_AFTER_BACKUP);
         }
         session.killSite();
         session.beginInTarget(DrillPhase.FAIL_OVER);
-        if (!session.planAndApply(failover.toArray(String[]::new))) {
+        if (!session.planAndApply(failover)) {
             startSiteManually(session, site);
             return;
         }
         session.hold();
         session.beginInTarget(failback == Failback.REJOIN ? DrillPhase.REJOIN : DrillPhase.REBUILD);
         if (failback == Failback.REJOIN) {
-            session.planAndApplyFailback("return", "--site", site);
+            session.planAndApplyFailback(DrillPlan.returnOf(site));
         } else if (failback == Failback.REBUILD && hasReplacements(session)) {
-            session.planAndApplyFailback("restore", "--site", site);
+            session.planAndApplyFailback(DrillPlan.rebuild(site));
         } else {
-            session.planAndApplyFailback("restore", "--same-names", "--site", site);
+            session.planAndApplyFailback(DrillPlan.rebuild(site).with("--same-names"));
         }
     }
 

@@ -23,8 +23,16 @@ record SuggestedPlans(String topologyPath, boolean permanentLoss) {
     private static final Pattern SUGGESTED_PLAN =
             Pattern.compile("(?:`|^)(" + SuggestedCommands.PLAN_COMMAND + "[^`]+)");
 
-    private static final Set<String> SELECTING_OPTIONS =
-            Set.of("--lost", "--unavailable", "--drain", "--upgrade-to", "--site", "--rebuild", "--rejoin");
+    private static final Set<String> SELECTING_OPTIONS = Set.of(
+            "--lost",
+            "--unavailable",
+            "--drain",
+            "--upgrade-to",
+            "--rebuild",
+            "--rejoin",
+            "--only",
+            "--by",
+            "--stream");
     private static final Set<String> SELECTING_FLAGS =
             Set.of("--same-names", "--keep-stores", "--remove-stale-peers", "--undo");
 

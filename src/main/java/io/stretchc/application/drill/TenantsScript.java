@@ -51,7 +51,7 @@ record TenantsScript() implements DrillScript {
 
     /** {@code plan} chooses the scenario itself, and chooses another one if the failover has left work undone. */
     private static void failBack(DrillSession session) throws DrillException {
-        continueAfterViolation(session, session::planAndApplyFailback);
+        continueAfterViolation(session, () -> session.planAndApplyFailback(DrillPlan.NEXT));
         if (!areAllServersRunning(session)) {
             throw DrillException.violation(Messages.format(
                     "The plan after the failover did not rebuild %s.",
@@ -87,7 +87,8 @@ record TenantsScript() implements DrillScript {
         session.shell().runOrFail("observe", session.commandLine(List.of("observe"), "-o", baseline));
         tenants.killSiteWhileWriting(session);
         session.beginInTarget(DrillPhase.FAIL_OVER);
-        continueAfterViolation(session, () -> session.planAndApply("--lost", site, "--since", baseline));
+        continueAfterViolation(
+                session, () -> session.planAndApply(DrillPlan.without(site).with("--since", baseline)));
         tenants.checkPlan(TenantReport.Event.FAILED_OVER, session.target());
     }
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 public abstract class EnumConverter<T extends Enum<T>> implements ITypeConverter<T> {
     private final List<T> values;
 
-    EnumConverter(List<T> values) {
+    protected EnumConverter(List<T> values) {
         this.values = values;
     }
 

@@ -60,9 +60,12 @@ public final class ServerSelection {
 
     /** Formats the selection as the value of {@code plan --drain}. */
     public String toStopArgument() {
-        return site == null
-                ? serverNames().stream().map(DisplayedArgument::quote).collect(Collectors.joining(","))
-                : DisplayedArgument.quote(site);
+        return names().stream().map(DisplayedArgument::quote).collect(Collectors.joining(","));
+    }
+
+    /** Returns the selected site, or else the selected servers. */
+    public List<String> names() {
+        return site == null ? serverNames() : List.of(site);
     }
 
     private List<String> serverNames() {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that {@code plan} and all of its scenarios share. */
+/** The options that {@code plan} and its subcommands share. */
 final class PlanOptions {
 
     @Option(

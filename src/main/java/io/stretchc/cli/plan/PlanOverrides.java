@@ -21,27 +21,27 @@ final class PlanOverrides {
             names = "--rebuild",
             paramLabel = "NAMES",
             description = "Rebuild these sites or servers after a failover, with empty stores and new server names.")
-    private List<String> toRebuild = List.of();
+    List<String> toRebuild = List.of();
 
     @Option(
             names = "--same-names",
             description =
                     "With --rebuild: keep the original server names. This also rebuilds a member that has lost its store.")
-    private boolean sameNames;
+    boolean sameNames;
 
     @Option(
             names = "--rejoin",
             paramLabel = "SERVERS",
             description = "Let these removed servers rejoin the meta group under their original names.")
-    private List<String> toRejoin = List.of();
+    List<String> toRejoin = List.of();
 
     @Option(names = "--keep-stores", description = "With --rejoin: start them with their existing stores.")
-    private boolean keepStores;
+    boolean keepStores;
 
     @Option(
             names = "--remove-stale-peers",
             description = "Only remove stale peers, and servers that the topology does not declare.")
-    private boolean removesStalePeers;
+    boolean removesStalePeers;
 
     @Option(
             names = "--rebalance",

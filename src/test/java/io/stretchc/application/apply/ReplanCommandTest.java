@@ -2,15 +2,19 @@ package io.stretchc.application.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,8 +30,18 @@ class ReplanCommandTest {
         "rebalance, stretchc plan --rebalance prod.yaml -o plan.yaml",
         "restore-same-names, stretchc plan --same-names --rebuild us prod.yaml -o plan.yaml"
     })
-    void aStalePlanIsCreatedAgainWithPlainPlanWhereThatHasTheOptions(String scenario, String command) {
+    void aStalePlanIsCreatedAgainWithPlainPlan(String scenario, String command) {
         assertThat(lastLine(scenario, Reason.PLAN_STALE)).isEqualTo(command);
+    }
+
+    @Test
+    void theChoicesOfAReplacementAndOfAReReplicationAreRepeated() {
+        var replacement = new Scenario.Replace(new ServerName("us_2"), new ServerName("us_3"));
+        var undo = new Scenario.Fallback(List.of(new StreamId("APP", "foo")), /* undo= */ true);
+
+        assertThat(replacement.accept(new ScenarioArguments())).containsExactly("--lost", "us_2", "--by", "us_3");
+        assertThat(undo.accept(new ScenarioArguments()))
+                .containsExactly("--only", "re-replicate", "--undo", "--stream", "APP/foo");
     }
 
     @Test

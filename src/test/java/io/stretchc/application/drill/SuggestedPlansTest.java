@@ -96,7 +96,7 @@ class SuggestedPlansTest {
         "stretchc plan t.yaml --unavailable us -o plan.yaml --lab x, --unavailable us",
         "stretchc plan t.yaml --lab x --drain us, --drain us",
         "stretchc plan --upgrade-to 2.15.1 t.yaml, --upgrade-to 2.15.1",
-        "stretchc plan restore --site us t.yaml --same-names, restore --site us --same-names",
+        "stretchc plan --only re-replicate t.yaml --undo, --only re-replicate --undo",
         "stretchc plan t.yaml --same-names --rebuild us, --same-names --rebuild us",
         "stretchc plan t.yaml -o plan.yaml, ''"
     })
