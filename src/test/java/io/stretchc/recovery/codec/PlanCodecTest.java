@@ -91,7 +91,7 @@ class PlanCodecTest {
     void newerPlanFormatIsDistinguishedFromDamage() throws IOException {
         String yaml = codec.yaml(LostSite.recover("2.10.27"));
 
-        assertThat(read(yaml.replace("format: 3\n", "format: 4\n"))).isInstanceOf(Reading.OtherFormat.class);
+        assertThat(read(yaml.replace("format: 3\n", "format: 6\n"))).isInstanceOf(Reading.OtherFormat.class);
         assertThat(read("# A plan of stretchc. Made with love.\nformat: 17\nwhatever it: [is]\n"))
                 .isInstanceOf(Reading.OtherFormat.class);
         assertThat(defect(yaml.replace("format: 3\n", "format: 0\n"))).isEqualTo(Defect.EDITED);
@@ -143,7 +143,7 @@ class PlanCodecTest {
     void refusalsStateTheirCauseAndRemedy() throws IOException {
         String header = new String(PlanCodec.headBytes(PlanCodec.UNKNOWN_ID), StandardCharsets.UTF_8);
         var repeatedKey = (Reading.Bad) read(header + "cluster: \"X\"\ncluster: \"X\"\n");
-        var newerFormat = (Reading.OtherFormat) read(header.replace("format: 3\n", "format: 4\n"));
+        var newerFormat = (Reading.OtherFormat) read(header.replace("format: 3\n", "format: 6\n"));
 
         new GoldenFile(Path.of("src/test/golden/executor/plan-refusals.txt"))
                 .assertMatches(repeatedKey.reason() + "\n" + newerFormat.reason() + "\n");
