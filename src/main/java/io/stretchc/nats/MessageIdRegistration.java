@@ -32,11 +32,12 @@ import java.util.stream.Stream;
  * placeholder, and the placeholders are purged. They use up sequences, and the acknowledgement of a duplicate has the
  * sequence of its placeholder.
  *
+ * @param source the stream from which the IDs are read: the same, or its parked origin
  * @param subject the only subject of the stream, to which no client publishes
  * @param concurrentStreams for how many streams of the account this may run at a time
  */
 public record MessageIdRegistration(
-        JetStreamClient account, MessageReader reader, String subject, int concurrentStreams) {
+        JetStreamClient account, MessageReader reader, MessageReader source, String subject, int concurrentStreams) {
     /** Bounds the time for which the stream stays parked. Of more messages, the newest are registered. */
     public static final int MAX_MESSAGES = 100_000;
 
@@ -140,16 +141,16 @@ public record MessageIdRegistration(
                         info.path("state").path("last_ts").asText())
                 .filter(start::isBefore)
                 .isPresent();
-        return hasRecentMessages ? reader.findSince(start).map(StoredMessage::sequence) : Optional.empty();
+        return hasRecentMessages ? source.findSince(start).map(StoredMessage::sequence) : Optional.empty();
     }
 
     private record Reading(List<String> ids, boolean isComplete) {}
 
     private Reading readIds(long start) throws IOException, JetStreamApiException, QueryFault {
-        long last = reader.findLastStored().map(StoredMessage::sequence).orElse(0L);
+        long last = source.findLastStored().map(StoredMessage::sequence).orElse(0L);
         var ids = new LinkedHashSet<String>();
         long deadline = System.nanoTime() + MAX_READING_TIME.toNanos();
-        try (var scan = new MessageScan(account, reader, start, last, concurrentStreams)) {
+        try (var scan = new MessageScan(account, source, start, last, concurrentStreams)) {
             for (Optional<MessageScan.Entry> message = scan.next(); message.isPresent(); message = scan.next()) {
                 message.get().headers().find(ID_HEADER).ifPresent(ids::add);
                 if (System.nanoTime() - deadline > 0) {

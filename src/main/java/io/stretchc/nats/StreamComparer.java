@@ -30,6 +30,28 @@ public record StreamComparer(JetStreamClient account) {
         return OptionalLong.of(count);
     }
 
+    /**
+     * Returns the first message in a range of sequences that the copy lacks, or has with another subject, time, payload or
+     * headers. One that the stream removes meanwhile does not count.
+     */
+    public OptionalLong findUncopied(String stream, String copy, long first, long last) throws QueryFault {
+        var origin = new JnatsRawStream(account, stream);
+        RawStream.Cursor originals = origin.read(RawStream.ALL_SUBJECTS, first, last);
+        RawStream.Cursor copies = new JnatsRawStream(account, copy).read(RawStream.ALL_SUBJECTS, first, last);
+        Optional<RawMessage> found = Optional.empty();
+        for (Optional<RawMessage> original = originals.next(); original.isPresent(); original = originals.next()) {
+            long sequence = original.get().sequence();
+            if (found.filter(message -> message.sequence() >= sequence).isEmpty()) {
+                found = skipTo(copies, sequence);
+            }
+            if (!found.map(StreamComparer::asMirrored).equals(original.map(StreamComparer::asMirrored))
+                    && origin.find(sequence).isPresent()) {
+                return OptionalLong.of(sequence);
+            }
+        }
+        return OptionalLong.empty();
+    }
+
     /** The copy may have messages that have expired in the stream since. */
     private static Optional<RawMessage> skipTo(RawStream.Cursor messages, long sequence) throws QueryFault {
         Optional<RawMessage> message = messages.next();

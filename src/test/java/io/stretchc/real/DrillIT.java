@@ -50,7 +50,7 @@ final class DrillIT {
         assertRecoveryDrillPasses(version, technique);
     }
 
-    /** The storage type of a stream cannot change, so {@code plan} refuses while the servers run. */
+    /** The storage type of a stream cannot change on this version, so {@code plan} refuses while the servers run. */
     @Tag("long")
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)

@@ -259,10 +259,10 @@ final class PipelineIT {
     }
 
     private void anImpossibleChangeFailsThePlan() throws Exception {
-        commitChange("storage: file", "storage: memory");
+        commitChange("storage: file", "storage: file, first_seq: 5");
 
-        assertThat(assertRefused(pipeline.job("plan", push()))).contains("`storage`");
-        commitChange("storage: memory", "storage: file");
+        assertThat(assertRefused(pipeline.job("plan", push()))).contains("`first_seq`");
+        commitChange("storage: file, first_seq: 5", "storage: file");
     }
 
     private void aStreamSettingChangedByHandMakesThePlanStale() throws Exception {

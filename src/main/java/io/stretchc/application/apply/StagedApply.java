@@ -7,6 +7,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
@@ -14,8 +15,11 @@ import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.stages.run.StageLog;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.Trait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,9 +40,20 @@ public final class StagedApply implements ApplyTarget {
     private final boolean isResumed;
     private final PlanTopology source;
     private final StageLog log;
+    private final PlacementPlanner placement;
     private boolean hasBegun;
+    private volatile boolean isReplacing;
+    private volatile boolean isInterrupted;
 
-    public StagedApply(ApplyRun.Context context, ApplicableStages saved) throws ApplyFailure, CredentialsException {
+    /** Plans the stage that follows a replacement. */
+    public interface PlacementPlanner {
+        /** Returns the plan that moves replicas and leaders to their places; empty if they are there. */
+        Optional<Plan> plan(Path topologyFile) throws QueryFault;
+    }
+
+    public StagedApply(ApplyRun.Context context, ApplicableStages saved, PlacementPlanner placement)
+            throws ApplyFailure, CredentialsException {
+        this.placement = placement;
         this.context = context;
         this.console = context.console();
         this.options = context.options();
@@ -87,12 +102,27 @@ public final class StagedApply implements ApplyTarget {
                 createRun(stage, Consent.BY_ID).checkAhead(context);
             }
         }
+        for (StreamReplacement replacement : plan.replacements()) {
+            try (var run = new ReplacementStageRun(context, source.file(), replacement)) {
+                run.checkCredentials();
+            }
+        }
+        if (options.backupTo() != null && plan.stages().get(0).replacement() != null) {
+            throw ApplyFailure.refused(Reason.BACKUP_FAILED, """
+                    `--backup-to` cannot be used for a plan that begins with a replacement
+
+                    No changes were made. Run `stretchc backup` first, and then this command without that option.""");
+        }
         return Optional.empty();
     }
 
     private StagePlanRun createRun(Stage stage, Consent consent) {
+        return createRun(stage, Objects.requireNonNull(stage.plan()), consent);
+    }
+
+    private StagePlanRun createRun(Stage stage, Plan stagePlan, Consent consent) {
         var whole = new StagePlanRun.Whole(console, options, source.file().toString(), journal.name, consent);
-        return new StagePlanRun(whole, stage, Objects.requireNonNull(stage.plan()));
+        return new StagePlanRun(whole, stage, stagePlan);
     }
 
     /** Only the next stage finds the state that it needs, so only its plan can be checked in full. */
@@ -103,9 +133,20 @@ public final class StagedApply implements ApplyTarget {
             boolean isDone = journal.progress.isDone(stage.id());
             console.println(plan.labelOf(stage) + " [" + stage.id() + "]" + (isDone ? ": done in an earlier run" : ""));
             if (isNext && !isDone) {
-                requireSuccess(stage, createRun(stage, Consent.BY_ID).apply(ApplyRun.StartListener.NONE));
+                checkNext(stage);
                 isNext = false;
             }
+        }
+    }
+
+    private void checkNext(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
+        StreamReplacement replacement = stage.replacement();
+        if (replacement != null) {
+            try (var run = new ReplacementStageRun(context, source.file(), replacement)) {
+                run.check();
+            }
+        } else if (stage.plan() != null) {
+            requireSuccess(stage, createRun(stage, Consent.BY_ID).apply(ApplyRun.StartListener.NONE));
         }
     }
 
@@ -148,14 +189,65 @@ public final class StagedApply implements ApplyTarget {
     private Optional<Engine.End> runStage(Stage stage, Consent consent, @Nullable StepId pauseAfter)
             throws ApplyFailure, RecorderFault {
         long startNanos = log.begin(stage);
-        StagePlanRun run = createRun(stage, consent);
-        ExitCode code;
+        Optional<Engine.End> end;
         try {
-            code = run.apply(() -> recordStart(stage));
+            StreamReplacement replacement = stage.replacement();
+            if (replacement != null) {
+                replace(stage, replacement);
+            }
+            Optional<Plan> stagePlan = findPlan(stage);
+            end = stagePlan.isPresent()
+                    ? runPlan(stage, createRun(stage, stagePlan.get(), consent), pauseAfter)
+                    : Optional.empty();
         } catch (QueryFault e) {
             throw new ApplyFailure(
                     hasBegun ? ApplyFailure.Kind.STOPPED : e.kind(), Reason.QUERY_FAILED, e.getMessage());
         }
+        if (end.isEmpty()) {
+            log.finish(stage, startNanos, "");
+        }
+        return end;
+    }
+
+    private void replace(Stage stage, StreamReplacement replacement) throws ApplyFailure, QueryFault, RecorderFault {
+        try (var run = new ReplacementStageRun(context, source.file(), replacement)) {
+            run.apply(
+                    () -> {
+                        recordStart(stage);
+                        isReplacing = true;
+                    },
+                    () -> isInterrupted);
+        } finally {
+            isReplacing = false;
+        }
+    }
+
+    private Optional<Plan> findPlan(Stage stage) throws ApplyFailure, QueryFault {
+        if (stage.plan() != null || stage.replacement() != null) {
+            return Optional.ofNullable(stage.plan());
+        }
+        Optional<Plan> found = placement.plan(source.file());
+        if (found.filter(moves -> options.exact() || moves.needsApprovalById() || !movesOnly(moves))
+                .isPresent()) {
+            throw ApplyFailure.stopped(Reason.STAGE_FAILED, """
+                    the cluster needs changes that the approval does not cover
+
+                    The streams are replaced. Create a new plan.""");
+        }
+        return found;
+    }
+
+    private static boolean movesOnly(Plan moves) {
+        return moves.steps().stream()
+                .map(Step::action)
+                .noneMatch(action -> action.is(Trait.NEEDS_DRIVER)
+                        || action.is(Trait.CREATES_STREAM)
+                        || !action.settingChanges().isEmpty());
+    }
+
+    private Optional<Engine.End> runPlan(Stage stage, StagePlanRun run, @Nullable StepId pauseAfter)
+            throws ApplyFailure, QueryFault, RecorderFault {
+        ExitCode code = run.apply(() -> recordStart(stage));
         if (run.isPaused()) {
             return Optional.of(new Engine.End.Paused(Objects.requireNonNull(pauseAfter)));
         }
@@ -164,7 +256,6 @@ public final class StagedApply implements ApplyTarget {
             return Optional.of(new Engine.End.Finished(List.of("The verification of the last stage has failed.")));
         }
         requireSuccess(stage, code);
-        log.finish(stage, startNanos, "");
         return Optional.empty();
     }
 
@@ -187,6 +278,18 @@ public final class StagedApply implements ApplyTarget {
                         the topology is not deployed: stage %s of %s has not finished
 
                         The messages above have the cause.%s Fix it and run this command again, or create a new plan.""", number, plan.stages().size(), earlier));
+    }
+
+    /** A replacement first opens the stream that it has parked. */
+    @Override
+    public boolean interrupt() {
+        isInterrupted = true;
+        return isReplacing;
+    }
+
+    @Override
+    public Optional<String> describeInterruption() {
+        return isReplacing ? Optional.of("Publishers and consumers of the stream may be waiting.") : Optional.empty();
     }
 
     @Override

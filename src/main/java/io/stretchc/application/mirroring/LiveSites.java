@@ -274,6 +274,7 @@ final class LiveSites implements Sites {
         return new MessageIdRegistration(
                         connections.accounts(site).client(id.account()),
                         history.reader(site, id),
+                        history.reader(site, id),
                         StreamForms.parkedSubject(id.name()),
                         countConcurrentStreams(id.account()))
                 .run(minLastSequence);

@@ -38,6 +38,7 @@ import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.release.Technique;
@@ -56,6 +57,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -263,13 +265,18 @@ public final class PlanCreator {
             }
             return reportNothingToDo(nothing, outcome.input());
         }
-        if (outcome.result() instanceof PlanResult.Refused refused) {
+        StagePlanning.Stages stages = outcome.stages();
+        if (stages.list().isEmpty() && outcome.result() instanceof PlanResult.Refused refused) {
             return reportRefusal(refused);
         }
-        StagePlanning.Stages stages = outcome.stages();
-        return stages.plans().size() == 1
-                ? reportPlan(stages.plans().get(0).withLeftOut(stages.leftOut()), outcome.topology())
-                : reportStages(StagedPlan.ofCluster(stages.plans(), stages.leftOut()), outcome.topology());
+        if (stages.list().size() == 1 && outcome.result() instanceof PlanResult.Planned planned) {
+            return reportPlan(planned.plan().withLeftOut(stages.leftOut()), outcome.topology());
+        }
+        PlanInput input = outcome.input();
+        return reportStages(
+                StagedPlan.ofCluster(
+                        input.topology().backbone().name(), input.source(), stages.list(), stages.leftOut()),
+                outcome.topology());
     }
 
     private PlanCreator withDenialPreserved() throws CredentialsException {
@@ -316,7 +323,10 @@ public final class PlanCreator {
             List<ServerName> unseen,
             StagePlanning.Stages stages) {
         public List<Plan> laterPlans() {
-            return stages.plans().stream().skip(1).toList();
+            return stages.list().stream()
+                    .skip(1)
+                    .flatMap(stage -> Stream.ofNullable(stage.plan()))
+                    .toList();
         }
 
         /** Returns a reply that the observation lacks. */
@@ -389,18 +399,16 @@ public final class PlanCreator {
             result = mentionVersionDifference(result, topology, planning.input());
         }
         refuseIfEmptied(topology, planning.input().snapshot(), result);
-        List<Plan> plans = result instanceof PlanResult.Planned planned ? List.of(planned.plan()) : List.of();
-        return new Outcome(
-                topology, planning.input(), result, goal.unseenServers(), new StagePlanning.Stages(plans, null));
+        return new Outcome(topology, planning.input(), result, goal.unseenServers(), StagePlanning.Stages.of(result));
     }
 
     private Outcome withStages(Outcome first, Goal goal, ClusterPlanning cluster, Extent extent) {
-        if (extent == Extent.FIRST_PLAN || !(first.result() instanceof PlanResult.Planned planned)) {
+        if (extent == Extent.FIRST_PLAN) {
             return first;
         }
         StagePlanning.Stages stages =
-                new StagePlanning(console, verifier, cluster, goal).continueFrom(planned.plan(), first.input());
-        return new Outcome(first.topology(), first.input(), first.result(), first.unseen(), stages);
+                new StagePlanning(console, verifier, cluster, goal).continueFrom(first.result(), first.input());
+        return new Outcome(first.topology(), first.input(), stages.result(), first.unseen(), stages);
     }
 
     /** A failover must not wait for one stream. */
@@ -488,22 +496,23 @@ public final class PlanCreator {
             printSummary(new PlanView(plan, encoded.id(), file.toString()));
             mentionTopologyOption(plan.topology(), file);
         }
-        mentionNeeds(List.of(plan), topology);
+        mentionNeeds(List.of(plan), List.of(), topology);
         previous.ifPresent(this::reportPreviousPlan);
         return success;
     }
 
-    private void mentionNeeds(List<Plan> plans, LiveTopology topology) {
+    private void mentionNeeds(List<Plan> plans, List<StreamReplacement> replacements, LiveTopology topology) {
         if (topology.localCluster().isEmpty()) {
             mentionManualSteps(plans, topology.topology().source().lifecycle());
-            console.say(RequiredCredentials.describe(plans, topology.topology().backbone()));
+            console.say(RequiredCredentials.describe(
+                    plans, replacements, topology.topology().backbone()));
         }
     }
 
     private ExitCode reportStages(StagedPlan plan, LiveTopology topology) {
         ExitCode code = reportStages(plan);
         if (!request.isAppliedNext()) {
-            mentionNeeds(plan.plans(), topology);
+            mentionNeeds(plan.plans(), plan.replacements(), topology);
         }
         return code;
     }

@@ -6,13 +6,14 @@ import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.hosts.HostSteps;
 import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
+import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.stages.planning.StageSequence;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,11 +31,23 @@ final class StagePlanning implements StageSequence.Planning {
     private ClusterPlanning cluster;
 
     /**
-     * The plans of the stages, in order.
+     * The stages, in order.
      *
+     * @param result that of the decision table for the cluster as it is; without a stage, why there is none
      * @param leftOut null if the cluster matches the topology afterwards, or if the only plan says by itself what it ignores
      */
-    record Stages(List<Plan> plans, @Nullable LeftOut leftOut) {}
+    record Stages(
+            PlanResult result, List<Stage> list, @Nullable LeftOut leftOut) {
+        /** Returns the plan of a result as the only stage, or none. */
+        static Stages of(PlanResult result) {
+            return new Stages(
+                    result,
+                    result instanceof PlanResult.Planned planned
+                            ? List.of(Stage.after(List.of(), planned.plan()))
+                            : List.of(),
+                    null);
+        }
+    }
 
     StagePlanning(Console console, PlanVerifier verifier, ClusterPlanning cluster, PlanCreator.Goal goal) {
         this.console = console;
@@ -44,19 +57,27 @@ final class StagePlanning implements StageSequence.Planning {
         this.cluster = cluster;
     }
 
-    Stages continueFrom(Plan first, PlanInput input) {
-        if (first.ignoresEdits() || first.scenario().isPlannedFromHosts()) {
-            return new Stages(List.of(first), null);
+    Stages continueFrom(PlanResult first, PlanInput input) {
+        boolean standsAlone = first instanceof PlanResult.Planned planned
+                ? planned.plan().ignoresEdits() || planned.plan().scenario().isPlannedFromHosts()
+                : !goal.hasStages();
+        if (standsAlone) {
+            return Stages.of(first);
         }
-        StageSequence sequence =
-                goal.hasStages() ? StageSequence.of(input, first, this) : new StageSequence(List.of(first), "");
-        if (goal.hasStages() && sequence.isComplete()) {
-            return new Stages(sequence.plans(), null);
+        StageSequence sequence = goal.hasStages()
+                ? StageSequence.of(input, first, this)
+                : new StageSequence(Stages.of(first).list(), null);
+        if (sequence.stages().isEmpty()) {
+            return Stages.of(Objects.requireNonNullElse(sequence.refusal(), first));
+        }
+        if (goal.hasStages() && sequence.refusal() == null) {
+            return new Stages(first, sequence.stages(), null);
         }
         List<String> changes = goal.findChangeGoal()
                 .orElseGet(() -> ConfigChangeGoal.withDefaults(console))
                 .findUnplannedChanges(observed.topology(), input, sequence.plans());
-        return new Stages(sequence.plans(), changes.isEmpty() ? null : new LeftOut(changes, sequence.obstacle()));
+        return new Stages(
+                first, sequence.stages(), changes.isEmpty() ? null : new LeftOut(changes, sequence.obstacle()));
     }
 
     @Override
@@ -72,8 +93,7 @@ final class StagePlanning implements StageSequence.Planning {
             return complete(goal.planAfter(cluster.topology(), forecast), forecast);
         } catch (UnsafePlanException bug) {
             PlannerBugReport.lines(bug).forEach(LOG::debug);
-            return new PlanResult.Refused(
-                    List.of(Refusal.ofLiteral(Refusal.Reason.PRECONDITION_UNMET, StageSequence.UNFORESEEABLE)));
+            return StageSequence.UNFORESEEABLE;
         }
     }
 

@@ -6,6 +6,7 @@ import io.stretchc.language.topology.ContextSpec;
 import io.stretchc.language.topology.UserSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,14 @@ public final class RequiredCredentials {
     }
 
     /** Lists each account with the source of its credentials. The text contains no secret. */
-    public static String describe(List<Plan> plans, ClusterModel cluster) {
+    public static String describe(List<Plan> plans, List<StreamReplacement> replacements, ClusterModel cluster) {
         var text = new StringBuilder("`apply` needs credentials for these accounts:\n  system account: ");
         text.append(cluster.access()
                 .systemAccountName()
                 .flatMap(name -> describeSource(cluster, name))
                 .orElse(SYSTEM_OPTIONS));
         var names = new TreeMap<String, String>();
+        replacements.stream().map(replacement -> replacement.stream().account()).forEach(id -> names.put(id, id));
         plans.forEach(plan -> accounts(plan.steps()).forEach(id -> names.put(id, plan.accountName(id))));
         for (Map.Entry<String, String> entry : names.entrySet()) {
             String account = entry.getKey();

@@ -100,6 +100,7 @@ final class UnplannedChanges {
         return switch (change.kind()) {
             case GONE -> List.of();
             case NEW -> own.isEmpty() ? List.of("create " + stream) : List.of();
+            case REPLACED -> List.of("replace " + stream);
             case DELETED -> own.isEmpty() ? List.of("delete " + stream) : List.of();
             case CHANGED ->
                 Stream.concat(

@@ -12,6 +12,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.release.Rollbacks;
 import io.stretchc.release.Upgrades;
@@ -97,7 +98,7 @@ final class ChangeWarnings {
         ServerVersion version = declared == null ? KnownVersions.newest() : declared;
         var streamsByImmutableSetting = new TreeMap<String, List<String>>();
         streams.forEach(s -> s.settings().stream()
-                .filter(c -> !StreamUpdateRules.accepts(c, version))
+                .filter(c -> !PendingReplacement.isPossibleInPlan(c, version))
                 .forEach(c -> streamsByImmutableSetting
                         .computeIfAbsent(c.name(), k -> new ArrayList<>())
                         .add(s.path())));

@@ -36,8 +36,7 @@ public sealed interface LimitWarning extends Warning {
         public String text() {
             return Messages.format("""
                     This change of %s cannot be applied: nats-server %s cannot update `%s` of an existing stream.
-                    Restore the previous value. Or add a stream with a new name, copy the messages with `sources`,
-                    and then delete the old stream.""", Messages.quoteAfterNoun("stream", streams), version, setting);
+                    Restore the previous value. `stretchc plan` says what else is possible.""", Messages.quoteAfterNoun("stream", streams), version, setting);
         }
     }
 

@@ -4,9 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.ConsumerDifference;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +86,9 @@ public record StreamChange(
         GONE,
         @JsonProperty("changed")
         CHANGED,
+        /** A copy with another name, or with settings that no update can give it, takes the place of the stream. */
+        @JsonProperty("replaced")
+        REPLACED,
         /** The stream is declared absent. */
         @JsonProperty("deleted")
         DELETED
@@ -131,6 +137,31 @@ public record StreamChange(
                 observed,
                 settings,
                 changes,
+                definition,
+                inSite);
+    }
+
+    /** Returns this change as a replacement, if it renames the stream or has a setting that needs one. */
+    StreamChange asReplacementIfNeeded(String declaredName, ServerVersion version) {
+        boolean isRenamed = !name.equals(declaredName);
+        if (!isRenamed && settings.stream().noneMatch(change -> PendingReplacement.isNeededFor(change, version))) {
+            return this;
+        }
+        List<SettingChange> all = isRenamed
+                ? Lists.concat(List.of(SettingChange.changed("name", name, declaredName)), settings)
+                : settings;
+        return new StreamChange(
+                account,
+                name,
+                Kind.REPLACED,
+                replicas,
+                leaving,
+                move,
+                copies,
+                bytes,
+                observed,
+                all,
+                consumers,
                 definition,
                 inSite);
     }

@@ -19,6 +19,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
@@ -26,6 +27,7 @@ import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,28 +88,43 @@ final class StreamComparison {
         Map<StreamId, RaftGroup> newGroups =
                 groupsById(after, stream -> findTargetCluster(stream, currentCluster.apply(stream)));
         var changes = new ArrayList<StreamChange>();
+        ServerVersion version = Objects.requireNonNullElse(after.backbone().version(), KnownVersions.newest());
+        Predicate<StreamId> exists = id -> old.containsKey(id) || states.containsKey(id);
+        var renamed = new HashSet<StreamId>();
         newSpecs.forEach((id, stream) -> {
-            StreamSpec oldSpec = old.get(id);
-            StreamState state = states.get(id);
+            StreamId earlier = Optional.ofNullable(stream.renamedFrom())
+                    .map(former -> new StreamId(id.account(), former))
+                    .filter(former -> exists.test(former) && !exists.test(id))
+                    .orElse(id);
+            if (!earlier.equals(id)) {
+                renamed.add(earlier);
+            }
+            StreamSpec oldSpec = old.get(earlier);
+            StreamState state = states.get(earlier);
             RaftGroup to = Objects.requireNonNull(newGroups.get(id));
             if (oldSpec != null) {
-                changes.add(changeOfDeclaration(oldSpec, stream, Objects.requireNonNull(oldGroups.get(id)), to, state));
-            } else if (before == null && state != null) {
-                changes.add(changeFromObserved(state, stream, to));
+                changes.add(
+                        changeOfDeclaration(oldSpec, stream, Objects.requireNonNull(oldGroups.get(earlier)), to, state)
+                                .asReplacementIfNeeded(id.name(), version));
+            } else if (state != null && (before == null || renamed.contains(earlier))) {
+                changes.add(changeFromObserved(state, stream, to).asReplacementIfNeeded(id.name(), version));
             } else {
                 changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas()), define(stream, to))
                         .withConsumers(ConsumerDifference.ofNewStream(stream)));
             }
         });
         Set<StreamId> absent = absentStreams(after);
+        absent.removeAll(renamed);
         absent.forEach(id -> findDeletion(id, old.get(id), states.get(id)).ifPresent(changes::add));
         old.forEach((id, stream) -> {
-            if (!newSpecs.containsKey(id) && !absent.contains(id)) {
+            if (!newSpecs.containsKey(id) && !absent.contains(id) && !renamed.contains(id)) {
                 changes.add(addedOrRemoved(id, Kind.GONE, new Replicas(stream.replicas(), 0), null));
             }
         });
         changes.removeIf(c -> !c.hasDifference());
-        states.keySet().removeIf(id -> old.containsKey(id) || newSpecs.containsKey(id) || absent.contains(id));
+        states.keySet()
+                .removeIf(id ->
+                        old.containsKey(id) || newSpecs.containsKey(id) || absent.contains(id) || renamed.contains(id));
         changesOfUndeclared(states.values()).forEach(changes::add);
         return changes;
     }

@@ -13,6 +13,7 @@ import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.plan.RecommendationPresenter;
+import io.stretchc.application.plan.RemainingMoves;
 import io.stretchc.application.plan.UndeployedChanges;
 import io.stretchc.application.session.Comparisons;
 import io.stretchc.application.session.Console;
@@ -244,7 +245,10 @@ public final class ApplyCommand extends AbstractCommand {
                     .flatMap(stage -> stage.steps().stream())
                     .map(Step::id);
             checkPauseAfter(Stream.concat(stages, steps), options.file());
-            return new ApplyRun(console, options, new ApplicableStages(plan, saved.id(), StagedApply::new))
+            var placement = new RemainingMoves(console, options.connection());
+            ApplicableStages.Opener opener =
+                    (context, applicable) -> new StagedApply(context, applicable, placement::plan);
+            return new ApplyRun(console, options, new ApplicableStages(plan, saved.id(), opener))
                     .run(new UndeployedChanges(console, options.connection())::check);
         }
         checkPauseAfter(stages, options.file());

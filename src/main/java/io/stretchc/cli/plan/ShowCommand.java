@@ -114,6 +114,10 @@ public final class ShowCommand extends AbstractCommand {
                 if (saved.plan().isMirrored()) {
                     throw new UsageException("A plan of mirrored clusters has the formats text, markdown and json.");
                 }
+                if (saved.plan().stages().get(0).plan() == null) {
+                    throw new UsageException(
+                            "A plan that begins with a replacement has the formats text, markdown and json.");
+                }
                 yield render(view.toFirstStage(), format, screen);
             }
         };

@@ -27,12 +27,13 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.membership.ReachabilityText;
 import io.stretchc.cluster.status.membership.ReplacementResolver;
-import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
+import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.render.diff.DiffBaseline;
@@ -195,7 +196,9 @@ public final class DriftCommand extends AbstractCommand {
                 .or(() -> declared.findVersionAdvice(snapshot, clusterArguments));
         if (advice.isPresent()) {
             console.say(advice.get());
-        } else if (diff.hasDifferences() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
+        } else if (diff.hasDifferences()
+                && format == ReportFormat.text
+                && canBePlanned(diff, declared.topology(), snapshot)) {
             console.say("To plan the correction, run: "
                     + Stretchc.plan().withOutputFile("plan.yaml").render(clusterArguments));
         }
@@ -211,11 +214,14 @@ public final class DriftCommand extends AbstractCommand {
         return diff.withUnpreparedHosts(unprepared);
     }
 
-    private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot snapshot) {
+    private static boolean canBePlanned(TopologyDiff diff, ResolvedTopology topology, ClusterSnapshot snapshot) {
+        var replacer = new ReplacementPlanner(topology, snapshot);
         ServerVersion version = snapshot.oldestVersion().orElseGet(KnownVersions::newest);
         return diff.servers().stream().noneMatch(s -> s.effect() == ServerChange.Effect.IMPOSSIBLE)
+                && replacer.findAll().stream()
+                        .allMatch(pending -> replacer.findRefusal(pending).isEmpty())
                 && diff.streams().stream()
                         .flatMap(stream -> stream.settings().stream())
-                        .allMatch(change -> StreamUpdateRules.accepts(change, version));
+                        .allMatch(change -> PendingReplacement.isPossibleInPlan(change, version));
     }
 }

@@ -24,6 +24,8 @@ public enum ErrorCode {
     /** No server can replace the peer that was removed from a stream. */
     PEER_REMAP_FAILED(10075),
     JETSTREAM_NOT_ENABLED(10076),
+    /** The rollup header of a message is invalid, or not allowed. */
+    ROLLUP_FAILED(10111),
     /** The meta leader has marked all peers of the stream as offline. */
     ALL_PEERS_OFFLINE(10118),
     STREAM_MOVE_IN_PROGRESS(10124),
@@ -31,6 +33,8 @@ public enum ErrorCode {
     STREAM_MOVE_NOT_IN_PROGRESS(10129),
     /** A stream cannot be restored because one of that name exists. */
     RESTORE_NAME_IN_USE(10130),
+    /** A consumer cannot be created because one of that name has other settings. */
+    CONSUMER_ALREADY_EXISTS(10148),
     /** A consumer cannot be updated because it does not exist. */
     CONSUMER_DOES_NOT_EXIST(10149),
     /** The {@code inactive_threshold} of a consumer is above the one in the {@code consumer_limits} of its stream. */

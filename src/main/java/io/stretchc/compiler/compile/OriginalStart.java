@@ -27,6 +27,14 @@ public final class OriginalStart {
         config.put("deliver_policy", BY_SEQUENCE).put("opt_start_seq", sequence).remove("opt_start_time");
     }
 
+    /** Takes back {@link #startAt}. */
+    public static void restore(ObjectNode config) {
+        find(config).ifPresent(original -> {
+            config.remove(SETTINGS).withObjectProperty(StreamSettings.METADATA).remove(KEY);
+            original.properties().forEach(setting -> config.set(setting.getKey(), setting.getValue()));
+        });
+    }
+
     /** Returns the start settings of a consumer before it was restored; empty if it has its original ones. */
     public static Optional<JsonNode> find(JsonNode config) {
         return Optional.of(JsonText.parseOrMissing(

@@ -56,7 +56,8 @@ public final class ControlBucket {
                 null,
                 new StreamSpec.Config(new DeclaredSettings(settings, Map.of())),
                 List.of(),
-                /* isMirrored= */ false);
+                /* isMirrored= */ false,
+                /* renamedFrom= */ null);
     }
 
     /** Returns the number of replicas of stretchc's own streams in a cluster with so many voters. */

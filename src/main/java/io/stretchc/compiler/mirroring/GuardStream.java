@@ -63,6 +63,7 @@ public final class GuardStream {
                 null,
                 new StreamSpec.Config(new DeclaredSettings(settings, Map.of())),
                 List.of(),
-                /* isMirrored= */ false);
+                /* isMirrored= */ false,
+                /* renamedFrom= */ null);
     }
 }

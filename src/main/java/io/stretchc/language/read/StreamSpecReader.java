@@ -10,6 +10,7 @@ import io.stretchc.language.topology.PlacementName;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a stream. A bucket becomes the stream that the {@code nats} CLI and the client libraries create for it. */
 final class StreamSpecReader {
@@ -23,11 +24,16 @@ final class StreamSpecReader {
 
     static StreamSpec read(Fields fields) {
         Kind kind = readKind(fields);
-        var name = new StreamName(
-                switch (kind) {
+        String prefix = switch (kind) {
+            case STREAM -> "";
+            case KEY_VALUE_BUCKET -> "KV_";
+            case OBJECT_BUCKET -> "OBJ_";
+        };
+        var name = new StreamName(prefix
+                + switch (kind) {
                     case STREAM -> fields.getRequiredString("name");
-                    case KEY_VALUE_BUCKET -> "KV_" + fields.getRequiredString("kv");
-                    case OBJECT_BUCKET -> "OBJ_" + fields.getRequiredString("object");
+                    case KEY_VALUE_BUCKET -> fields.getRequiredString("kv");
+                    case OBJECT_BUCKET -> fields.getRequiredString("object");
                 });
         DeclaredSettings settings =
                 ApiSettingReader.read(fields, SettingTable.STREAM, written -> implied(kind, name, written));
@@ -39,7 +45,21 @@ final class StreamSpecReader {
                 fields.getName("placement", PlacementName::new),
                 new StreamSpec.Config(settings),
                 fields.getObjects("consumers", StreamSpecReader::readConsumer),
-                fields.isNotFalse("mirroring"));
+                fields.isNotFalse("mirroring"),
+                readFormerName(fields, prefix));
+    }
+
+    /** Returns the name of the stream, with its account only if that is another one. */
+    private static @Nullable String readFormerName(Fields fields, String prefix) {
+        String written = fields.getString("renamed_from");
+        if (written == null) {
+            return null;
+        }
+        int start = written.lastIndexOf('/') + 1;
+        String account = written.substring(0, start);
+        return (account.equals(fields.getRequiredString("account") + "/") ? "" : account)
+                + prefix
+                + written.substring(start);
     }
 
     private static Kind readKind(Fields fields) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param placement where its replicas may be placed; null for anywhere
  * @param consumers its declared consumers, including those that must not exist
  * @param isMirrored whether the standby site mirrors it, if the topology has {@link Mirroring}
+ * @param renamedFrom the stream that it replaces: its name, or {@code ACCOUNT/STREAM} in another account; null if none
  */
 public record StreamSpec(
         StreamName name,
@@ -22,7 +23,8 @@ public record StreamSpec(
         @Nullable PlacementName placement,
         Config config,
         List<ConsumerSpec> consumers,
-        boolean isMirrored) {
+        boolean isMirrored,
+        @Nullable String renamedFrom) {
 
     /** The other settings of the stream, with accessors for those that many rules need. */
     public record Config(DeclaredSettings settings) {
@@ -108,16 +110,17 @@ public record StreamSpec(
     }
 
     public StreamSpec withId(AccountName otherAccount, StreamName otherName) {
-        return new StreamSpec(otherName, otherAccount, presence, replicas, placement, config, consumers, isMirrored);
+        return new StreamSpec(
+                otherName, otherAccount, presence, replicas, placement, config, consumers, isMirrored, renamedFrom);
     }
 
     /** Returns a copy with other settings. */
     public StreamSpec withSettings(DeclaredSettings settings) {
         return new StreamSpec(
-                name, account, presence, replicas, placement, new Config(settings), consumers, isMirrored);
+                name, account, presence, replicas, placement, new Config(settings), consumers, isMirrored, renamedFrom);
     }
 
     public StreamSpec withoutConsumers() {
-        return new StreamSpec(name, account, presence, replicas, placement, config, List.of(), isMirrored);
+        return new StreamSpec(name, account, presence, replicas, placement, config, List.of(), isMirrored, renamedFrom);
     }
 }

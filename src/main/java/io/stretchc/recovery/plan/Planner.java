@@ -16,6 +16,7 @@ import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.converge.ConvergePlanner;
 import io.stretchc.recovery.plan.converge.StrandedChangePlanner;
+import io.stretchc.recovery.plan.converge.UnreplacedStreams;
 import io.stretchc.recovery.plan.diagnosis.RepairSelector;
 import io.stretchc.recovery.plan.failback.HomePlanner;
 import io.stretchc.recovery.plan.failback.ReadmitPlanner;
@@ -212,7 +213,10 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         Purpose purpose = scenario.restart().isEmpty() && scenario.reboot().isEmpty()
                 ? Purpose.CONVERGE
                 : Purpose.CONVERGE_WITH_RESTARTS;
-        PlanResult result = planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario, deleted));
+        PlanResult result = new UnreplacedStreams(current)
+                .refuse(
+                        scenario,
+                        planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario, deleted)));
         if (!(result instanceof PlanResult.NothingToDo nothing)) {
             return result;
         }

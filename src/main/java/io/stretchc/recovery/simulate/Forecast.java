@@ -6,10 +6,12 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,6 +42,17 @@ public record Forecast(PlanInput input, ClusterSnapshot observed, List<Plan> pla
                 input.withSnapshot(snapshot),
                 observed,
                 Stream.concat(plans.stream(), Stream.of(plan)).toList());
+    }
+
+    /** Returns the cluster after some of its streams were replaced. */
+    public Forecast afterReplacing(List<PendingReplacement> replacements) {
+        ClusterSnapshot before = input.snapshot();
+        var streams = new ArrayList<>(before.streams());
+        for (PendingReplacement replacement : replacements) {
+            streams.removeAll(replacement.parts());
+            streams.add(replacement.forecast());
+        }
+        return with(input.withSnapshot(before.with(before.servers(), before.meta(), streams)));
     }
 
     /** Returns this forecast with the input for another reading of the same topology. */

@@ -6,7 +6,9 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.steps.StepId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param siteView with mirrored clusters, its site, the roles that it works towards, and the streams that it leaves alone
  * @param plan for the kinds that {@linkplain Kind#appliesPlan apply one}, the plan of one cluster. It is null for a site that an
- *     earlier stage starts; that plan is created later, and may have no irreversible step
+ *     earlier stage starts, and after a replacement; that plan is created later, and may have no irreversible step
  * @param isForecast whether the plan was created for the state that earlier stages are to leave. It then only sets the limits of
  *     the approval, and its steps are planned again when the stage begins
+ * @param replacement null unless the stage replaces a stream
  */
 public record Stage(
         @JsonProperty("id") @Stored(pattern = "[A-Za-z0-9_.~-]+")
@@ -33,7 +36,29 @@ public record Stage(
         @JsonProperty("plan") @Stored(optional = true) @Nullable
         Plan plan,
 
-        @JsonProperty("forecast") @Stored(optional = true) boolean isForecast) {
+        @JsonProperty("forecast") @Stored(optional = true) boolean isForecast,
+
+        @JsonProperty("replacement") @Stored(optional = true) @Nullable
+        StreamReplacement replacement) {
+
+    /** Creates a stage that replaces no stream. */
+    public Stage(StepId id, Kind kind, @Nullable SiteView view, @Nullable Plan plan, boolean isForecast) {
+        this(id, kind, view, plan, isForecast, /* replacement= */ null);
+    }
+
+    /** Creates the stage of one cluster that follows some others. Without a plan, it is planned when it begins. */
+    public static Stage after(List<Stage> earlier, @Nullable Plan plan) {
+        return new Stage(idAfter(earlier), Kind.CHANGE_CLUSTER, null, plan, plan != null && !earlier.isEmpty());
+    }
+
+    /** Creates the stage that replaces a stream after some others. */
+    public static Stage replacingAfter(List<Stage> earlier, StreamReplacement replacement) {
+        return new Stage(idAfter(earlier), Kind.REPLACE_STREAM, null, null, /* isForecast= */ false, replacement);
+    }
+
+    private static StepId idAfter(List<Stage> earlier) {
+        return new StepId("stage-" + (earlier.size() + 1));
+    }
 
     /** Creates a stage of mirrored clusters whose plan, if it has one, was created from an observation. */
     public Stage(StepId id, Kind kind, SiteView view, @Nullable Plan plan) {
@@ -43,7 +68,9 @@ public record Stage(
     /** What a stage does. */
     public enum Kind {
         @JsonProperty("change_cluster")
-        CHANGE_CLUSTER("Change the cluster"),
+        CHANGE_CLUSTER("Move replicas and leaders to their places"),
+        @JsonProperty("replace_stream")
+        REPLACE_STREAM("Replace a stream"),
         @JsonProperty("change_site")
         CHANGE_SITE("Change the cluster in site %s"),
         @JsonProperty("check_link")
@@ -112,6 +139,9 @@ public record Stage(
 
     /** Returns the title. The names in it are not escaped. */
     public String title() {
+        if (replacement != null) {
+            return replacement.title();
+        }
         if (siteView == null) {
             return plan == null ? kind.title : plan.title();
         }
@@ -123,6 +153,8 @@ public record Stage(
 
     /** Returns whether no later plan can simply restore the state before this stage. */
     public boolean isIrreversible() {
-        return plan == null ? kind == Kind.PROMOTE || kind == Kind.DEMOTE : plan.needsApprovalById();
+        return plan == null
+                ? kind == Kind.PROMOTE || kind == Kind.DEMOTE || kind == Kind.REPLACE_STREAM
+                : plan.needsApprovalById();
     }
 }

@@ -8,8 +8,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.steps.StepId;
-import java.util.ArrayList;
+import io.stretchc.recovery.stages.replace.StreamReplacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -61,9 +60,12 @@ public record StagedPlan(
 
     private static boolean isComplete(Stage stage, Operation operation) {
         if (operation == Operation.CONVERGE) {
-            return stage.kind() == Stage.Kind.CHANGE_CLUSTER && stage.siteView() == null && stage.plan() != null;
+            Stage.Kind kind = stage.replacement() == null ? Stage.Kind.CHANGE_CLUSTER : Stage.Kind.REPLACE_STREAM;
+            return stage.kind() == kind && stage.siteView() == null;
         }
-        if (stage.siteView() == null || stage.kind() == Stage.Kind.CHANGE_CLUSTER) {
+        if (stage.siteView() == null
+                || stage.kind() == Stage.Kind.CHANGE_CLUSTER
+                || stage.kind() == Stage.Kind.REPLACE_STREAM) {
             return false;
         }
         return stage.kind().appliesPlan()
@@ -71,18 +73,13 @@ public record StagedPlan(
                 : stage.findRoles().isPresent();
     }
 
-    /** Creates the plan for one cluster. All plans but the first were created from forecasts. */
-    public static StagedPlan ofCluster(List<Plan> plans, @Nullable LeftOut leftOut) {
-        var stages = new ArrayList<Stage>();
-        for (Plan plan : plans) {
-            var id = new StepId("stage-" + (stages.size() + 1));
-            stages.add(new Stage(id, Stage.Kind.CHANGE_CLUSTER, null, plan, /* isForecast= */ !stages.isEmpty()));
-        }
-        Plan first = plans.get(0);
+    /** Creates the plan for one cluster. */
+    public static StagedPlan ofCluster(
+            String cluster, Plan.Source topology, List<Stage> stages, @Nullable LeftOut leftOut) {
         return new StagedPlan(
                 Operation.CONVERGE,
-                first.cluster(),
-                first.topology(),
+                cluster,
+                topology,
                 /* roles= */ null,
                 /* lostSite= */ null,
                 List.of(),
@@ -141,6 +138,12 @@ public record StagedPlan(
     /** Returns the plans that the stages contain. */
     public List<Plan> plans() {
         return stages.stream().flatMap(stage -> Stream.ofNullable(stage.plan())).toList();
+    }
+
+    public List<StreamReplacement> replacements() {
+        return stages.stream()
+                .flatMap(stage -> Stream.ofNullable(stage.replacement()))
+                .toList();
     }
 
     /** Returns the number and the title of a stage, for the output of a run. */

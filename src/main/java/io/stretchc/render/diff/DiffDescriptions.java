@@ -103,6 +103,7 @@ final class DiffDescriptions {
         return switch (kind) {
             case NEW -> "to add";
             case CHANGED -> "to change";
+            case REPLACED -> "to replace";
             case GONE -> "no longer managed";
             case DELETED -> "to delete";
         };
@@ -285,6 +286,11 @@ final class DiffDescriptions {
             case GONE -> List.of(describeRemoval(first));
             case DELETED -> List.of("deleted with its messages and consumers");
             case CHANGED -> describeChangedStreams(streams);
+            case REPLACED ->
+                Stream.concat(
+                                Stream.of("-/+ replaced by a copy with its messages and consumers"),
+                                describeChangedStreams(streams).stream())
+                        .toList();
         };
         List<String> ofConsumers =
                 first.consumers().stream().map(ConsumerChange::describe).toList();

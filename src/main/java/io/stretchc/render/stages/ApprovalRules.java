@@ -18,7 +18,7 @@ record ApprovalRules(StagedPlan plan) {
         for (int i = 0; i < stages.size(); i++) {
             describe(stages.get(i), i + 1).ifPresent(rules::add);
         }
-        if (!rules.isEmpty()) {
+        if (!rules.isEmpty() && plan.isMirrored()) {
             rules.add("""
                     Each stage finds its steps when it runs, so the numbers in this plan can still change. The plan is \
                     refused if anything else changes the roles of the sites.""");
@@ -36,6 +36,11 @@ record ApprovalRules(StagedPlan plan) {
             return Optional.of(Messages.format(
                     "Stage %s is planned when the servers in site `%s` run. `apply` stops if it has an irreversible step.",
                     number, stage.site()));
+        }
+        if (stage.kind() == Stage.Kind.CHANGE_CLUSTER && stage.plan() == null) {
+            return Optional.of(Messages.format(
+                    "Stage %s is planned when it begins. `apply` stops if it would do more than move replicas and leaders.",
+                    number));
         }
         if (stage.kind() == Stage.Kind.CHECK_STOPPED) {
             return Optional.of(Messages.format("""

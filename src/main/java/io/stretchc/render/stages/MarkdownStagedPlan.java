@@ -27,6 +27,10 @@ public final class MarkdownStagedPlan {
             text.append((i + 1) + ". "
                     + Markdown.escapeName(view.describe(plan.stages().get(i))) + "\n");
         }
+        plan.replacements().stream()
+                .map(ReplacementText::new)
+                .forEach(replacement ->
+                        appendList(text, Markdown.escapeName(replacement.headline()), replacement.sentences()));
         OutlookTable.allOf(plan).forEach(table -> appendTable(text, table));
         appendList(text, "Consumers", view.describeConsumers());
         appendList(text, "Warnings", plan.warnings());

@@ -70,6 +70,8 @@ public record StagedPlanView(
                     .collect(Collectors.joining("; ", " (", ")"));
         } else if (sitePlan != null) {
             detail = " (" + Messages.formatCount(sitePlan.steps().size(), "step") + ")";
+        } else if (stage.kind() == Stage.Kind.CHANGE_CLUSTER) {
+            detail = " (planned when it begins)";
         } else if (stage.kind() == Stage.Kind.CHANGE_SITE) {
             detail = ", to allow writes again (planned when the servers run)";
         }

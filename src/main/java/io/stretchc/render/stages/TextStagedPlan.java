@@ -44,6 +44,10 @@ public final class TextStagedPlan {
                 .ifPresent(leftOut ->
                         text.add(screen.wrapParagraph(INDENT, INDENT, Messages.escapeControls(leftOut.describe()))));
         addStages();
+        plan.replacements().stream()
+                .map(ReplacementText::new)
+                .forEach(replacement ->
+                        addList(Messages.escapeControls(replacement.headline()), replacement.sentences()));
         plan.stages().forEach(this::addPlan);
         OutlookTable.allOf(plan).forEach(this::addOutlooks);
         List<String> consumers = view.describeConsumers();

@@ -47,6 +47,42 @@ final class RefusedChangeTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            A                               | A, storage: memory                       |
+            A, subjects: [a]                | B, subjects: [a], renamed_from: A        |
+            A, subjects: [a]                | B, renamed_from: APP/A; A, state: absent |
+            A; B, renamed_from: A           | A; B, renamed_from: A, max_msgs: 5       |
+            A, deny_delete: true            | A, deny_delete: false                    |
+            A, consumers: [{ name: c }]     | A, retention: workqueue                  |
+            A, deny_delete: true            | A                                        | state the new value
+            A, retention: workqueue         | A                                        | it removes acknowledged messages
+            A, retention: interest          | B, renamed_from: A                       | it removes acknowledged messages
+            A, no_ack: true                 | B, renamed_from: A                       | get no acknowledgements
+            A; M, mirror: { name: A }       | A, storage: memory; M, mirror: { name: A } | stream `APP/M` copies it
+            A; S, sources: [{ name: A }]    | B, renamed_from: A                       | stream `APP/S` copies it
+            A; S, sources: [{ name: A }]    | A; T, renamed_from: S, sources: [{ name: A }] | a stream with `sources`
+            A, subjects: [a]                | A, subjects: [a]; B, renamed_from: A     | also declares it as `A`
+            A, consumers: [{ name: c }, { name: d }] | A, retention: workqueue         | cannot have consumer `d`
+            KV_A, subjects: ["$KV.A.>"]     | KV_A, subjects: ["$KV.A.>"], storage: memory | outdated values
+            """)
+    void aStreamIsReplacedUnlessThatIsUnsafe(String before, String after, @Nullable String reason) {
+        TopologyDiff diff = Diffs.of(
+                withStreams(before).replace("2.10.27", "2.15.4"),
+                withStreams(after).replace("2.10.27", "2.15.4"),
+                null);
+
+        if (reason == null) {
+            assertThat(refusals(diff)).isEmpty();
+            assertThat(diff.streams())
+                    .extracting(StreamChange::kind)
+                    .containsExactly(
+                            before.contains("renamed_from") ? StreamChange.Kind.CHANGED : StreamChange.Kind.REPLACED);
+        } else {
+            assertThat(refusals(diff)).isNotEmpty().allMatch(text -> text.contains(reason));
+        }
+    }
+
     @Test
     void aSnapshotAddsTheSubjectsOfUndeclaredStreams() {
         String before = withStreams("A");

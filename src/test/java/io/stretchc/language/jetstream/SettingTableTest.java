@@ -24,6 +24,7 @@ class SettingTableTest {
             "replicas",
             "num_replicas",
             "placement",
+            "renamed_from",
             "mirroring",
             "consumers",
             "extra");

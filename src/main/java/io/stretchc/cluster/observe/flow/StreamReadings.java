@@ -150,6 +150,12 @@ final class StreamReadings {
         return withLeader.size() == names.size() ? Optional.of(List.copyOf(withLeader.values())) : Optional.empty();
     }
 
+    boolean hasDirectConsumers(StreamState stream) {
+        return reportsOf(stream).stream()
+                .anyMatch(report ->
+                        !report.stream().path("direct_consumer_detail").isEmpty());
+    }
+
     private List<Report> reportsOf(StreamState stream) {
         return reports.getOrDefault(groupOf(stream), List.of());
     }

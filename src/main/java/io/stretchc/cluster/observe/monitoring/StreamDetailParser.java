@@ -93,14 +93,11 @@ public final class StreamDetailParser {
                 error.isObject() ? error.path("description").asText("an error") : null);
     }
 
-    private static StreamReport.ConsumerReport parseConsumer(
-            ServerName server, JsonNode consumer, int streamReplicas, Map<String, String> raftGroups) {
-        JsonNode config = consumer.path("config");
-        int replicas = config.path("num_replicas").asInt();
-        JsonNode group = consumer.path("cluster");
+    /** Parses the position that a server reports for a consumer. */
+    public static ConsumerState.Live parsePosition(ServerName server, JsonNode consumer) {
         JsonNode delivered = consumer.path("delivered");
         JsonNode ackFloor = consumer.path("ack_floor");
-        var position = new ConsumerState.Live(
+        return new ConsumerState.Live(
                 server,
                 delivered.path("stream_seq").asLong(),
                 delivered.path("consumer_seq").asLong(),
@@ -108,7 +105,15 @@ public final class StreamDetailParser {
                 ackFloor.path("consumer_seq").asLong(),
                 consumer.path("num_pending").asLong(),
                 consumer.path("num_ack_pending").asLong(),
-                isLeader(group, server) && ConsumerActivity.isStalled(consumer));
+                isLeader(consumer.path("cluster"), server) && ConsumerActivity.isStalled(consumer));
+    }
+
+    private static StreamReport.ConsumerReport parseConsumer(
+            ServerName server, JsonNode consumer, int streamReplicas, Map<String, String> raftGroups) {
+        JsonNode config = consumer.path("config");
+        int replicas = config.path("num_replicas").asInt();
+        JsonNode group = consumer.path("cluster");
+        ConsumerState.Live position = parsePosition(server, consumer);
         String name = consumer.path("name").asText();
         boolean durable = config.path("durable_name").isTextual();
         List<Member> members = parseMembers(group, server, replicas == 0 ? streamReplicas : replicas);

@@ -56,7 +56,8 @@ final class StageWork {
     void run(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
         var run = new StageRun(setup, stage, observations, postponed);
         switch (stage.kind()) {
-            case CHANGE_CLUSTER -> throw new IllegalArgumentException("no plan of mirrored clusters has such a stage");
+            case CHANGE_CLUSTER, REPLACE_STREAM ->
+                throw new IllegalArgumentException("no plan of mirrored clusters has such a stage");
             case CHANGE_SITE -> new SitePlanRun(setup, observations, stage, warnings).apply(run);
             case FENCE -> {
                 observations.discard();

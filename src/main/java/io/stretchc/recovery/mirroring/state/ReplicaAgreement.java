@@ -16,7 +16,7 @@ public enum ReplicaAgreement {
     /** The readings do not rule out that the leader lacks messages. */
     UNKNOWN;
 
-    static ReplicaAgreement of(ClusterSnapshot snapshot, StreamState stream) {
+    public static ReplicaAgreement of(ClusterSnapshot snapshot, StreamState stream) {
         Optional<ReplicaDamage> damage = ReplicaDamage.find(snapshot, stream);
         if (damage.isPresent()) {
             return damage.get().hasDoubtfulLeader() ? LEADER_INCOMPLETE : FOLLOWER_INCOMPLETE;

@@ -25,6 +25,7 @@ import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.Collection;
@@ -735,11 +736,12 @@ public final class PlanningContext {
         return declarationOf(stream).map(StreamSpec::placement).isPresent();
     }
 
-    /** Returns the declared streams that the snapshot shows in no cluster, ordered by account and name. */
+    /** Returns the declared streams that the snapshot shows in no cluster under any name, ordered by account and name. */
     public List<StreamSpec> missingStreams() {
         return declaredStreams.all().stream()
                 .filter(spec ->
                         !snapshot.knowsStream(spec.account().text(), spec.name().text()))
+                .filter(spec -> PendingReplacement.find(spec, snapshot).isEmpty())
                 .toList();
     }
 

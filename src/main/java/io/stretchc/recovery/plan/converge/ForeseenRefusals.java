@@ -22,6 +22,8 @@ import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.converge.SubjectClaims.Claim;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
+import io.stretchc.recovery.stages.replace.ReplacementRules;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
@@ -72,18 +74,22 @@ public final class ForeseenRefusals {
                     .filter(stream -> stream.config().isKnown())
                     .forEach(stream -> existing.put(StreamId.of(stream), stream));
         }
-        after.source().absentStreams().forEach(spec -> existing.remove(StreamId.of(spec)));
         mirrorDirect = new MirrorDirect(id -> Optional.ofNullable(existing.get(id)), new DeclaredStreamIndex(after));
     }
 
     public List<Foreseen> find() {
-        var found = new ArrayList<Foreseen>();
+        var found = new ArrayList<>(replaceStreams());
+        List<@Nullable StreamId> unreplaced =
+                found.stream().map(Foreseen::stream).toList();
         refuseRetirement().ifPresent(refusal -> found.add(new Foreseen(null, refusal)));
         refuseStrandedStreams().forEach(refusal -> found.add(new Foreseen(null, refusal)));
         var claims = new ArrayList<Claim>();
         var sent = new HashSet<StreamId>();
         for (StreamSpec spec : after.source().streams()) {
             StreamId id = StreamId.of(spec);
+            if (unreplaced.contains(id)) {
+                continue;
+            }
             StreamState state = existing.get(id);
             if (state == null) {
                 sent.add(id);
@@ -106,6 +112,28 @@ public final class ForeseenRefusals {
         RuleSet.findRejections(after, stream -> sent.contains(StreamId.of(stream)))
                 .forEach(finding -> found.add(new Foreseen(null, Refusal.ofRejection(finding))));
         return found;
+    }
+
+    /** Gives the other rules the streams as they are after their replacements, and returns why those cannot be made. */
+    private List<Foreseen> replaceStreams() {
+        var rules = new ReplacementRules(after, List.copyOf(existing.values()), version);
+        var refusals = new ArrayList<Foreseen>();
+        var replacements = new ArrayList<PendingReplacement>();
+        for (StreamSpec spec : after.source().streams()) {
+            Optional<PendingReplacement> pending =
+                    PendingReplacement.find(spec, id -> Optional.ofNullable(existing.get(id)), version);
+            rules.refuseOtherAccount(spec)
+                    .or(() -> pending.flatMap(rules::findRefusal))
+                    .ifPresentOrElse(
+                            refusal -> refusals.add(new Foreseen(StreamId.of(spec), refusal)),
+                            () -> pending.ifPresent(replacements::add));
+        }
+        for (PendingReplacement pending : replacements) {
+            pending.parts().forEach(part -> existing.remove(StreamId.of(part)));
+            existing.put(pending.replacement().stream(), pending.forecast());
+        }
+        after.source().absentStreams().forEach(spec -> existing.remove(StreamId.of(spec)));
+        return refusals;
     }
 
     /** Another cluster in the placement is a move, not an edit. */

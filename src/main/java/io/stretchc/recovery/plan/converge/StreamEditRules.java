@@ -13,6 +13,8 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
+import io.stretchc.recovery.stages.replace.ReplacementRules;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownVersions;
@@ -85,12 +87,14 @@ record StreamEditRules(
                 Stream `%s` cannot be updated in place: %s. nats-server %sdoes not support this change on an
                 existing stream.
 
-                Revert the setting in the topology%s. To change it anyway, create a new stream that has this one
-                in `sources`, then delete this one.""",
+                Revert the setting in the topology%s. %s""",
                 StreamId.of(stream).path(),
                 change.describe(),
                 versionName,
-                upgradeAdvice);
+                upgradeAdvice,
+                PendingReplacement.isNeededFor(change, version)
+                        ? "To replace the stream, state the new value there."
+                        : ReplacementRules.BY_HAND);
     }
 
     private Refusal refuseIncompatible(String conflict) {

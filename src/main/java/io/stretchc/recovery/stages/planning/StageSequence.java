@@ -3,24 +3,32 @@ package io.stretchc.recovery.stages.planning;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import io.stretchc.recovery.simulate.Forecast;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
+import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The plans that take one cluster to its topology, in order. The decision table chooses the first from the cluster as it is,
- * and each further one from the {@link Forecast} of those before it, until nothing is left to do.
+ * The stages that take one cluster to its topology, in order. The decision table chooses the first from the cluster as it is,
+ * and each further one from the {@link Forecast} of those before it, until nothing is left to do. Streams are
+ * replaced just before the change that needs it.
  *
- * @param obstacle why no further plan was added although work may be left, in sentences; empty if none is left
+ * @param refusal why no further stage was added although work may be left; null if none is left
  */
-public record StageSequence(List<Plan> plans, String obstacle) {
+public record StageSequence(List<Stage> stages, PlanResult.@Nullable Refused refusal) {
     private static final int MAX_STAGES = 12;
 
-    /** The obstacle if a forecast is not enough. */
-    public static final String UNFORESEEABLE = "That can only be planned when this plan is applied.";
+    /** The refusal if a forecast is not enough. */
+    public static final PlanResult.Refused UNFORESEEABLE = new PlanResult.Refused(List.of(
+            Refusal.of(Refusal.Reason.PRECONDITION_UNMET, "That can only be planned when this plan is applied.")));
 
     /** Plans for a cluster as it will be. */
     public interface Planning {
@@ -31,27 +39,58 @@ public record StageSequence(List<Plan> plans, String obstacle) {
         PlanResult planNext(Forecast forecast);
     }
 
-    /** Adds the plans that follow a first one. */
-    public static StageSequence of(PlanInput input, Plan first, Planning planning) {
-        var plans = new ArrayList<>(List.of(first));
+    /** Creates the stages, given the result of the decision table for the cluster as it is. */
+    public static StageSequence of(PlanInput input, PlanResult first, Planning planning) {
+        var stages = new ArrayList<Stage>();
         Forecast forecast = Forecast.of(input);
-        Plan last = first;
-        while (mayLeaveWork(last, forecast.input())) {
-            forecast = planning.prepare(forecast.after(last));
-            PlanResult result = planning.planNext(forecast);
+        PlanResult result = first;
+        while (true) {
+            var replacer = new ReplacementPlanner(
+                    forecast.input().topology(), forecast.input().snapshot());
+            List<PendingReplacement> replacements = needsUnsupportedChange(result) ? replacer.findAll() : List.of();
+            if (!replacements.isEmpty()) {
+                List<Refusal> refusals = replacements.stream()
+                        .flatMap(pending -> replacer.findRefusal(pending).stream())
+                        .toList();
+                forecast = planning.prepare(forecast.afterReplacing(replacements));
+                result = refusals.isEmpty() ? planning.planNext(forecast) : new PlanResult.Refused(refusals);
+            }
             if (result instanceof PlanResult.Refused refused) {
-                return new StageSequence(plans, refused.reasons().get(0).problem());
+                return new StageSequence(stages, refused);
             }
+            replacements.forEach(pending -> stages.add(Stage.replacingAfter(stages, pending.replacement())));
             if (!(result instanceof PlanResult.Planned planned)) {
-                break;
+                if (!replacements.isEmpty()) {
+                    stages.add(Stage.after(stages, null)); // nats-server chooses the servers and the leader of a copy.
+                }
+                return new StageSequence(stages, null);
             }
-            last = planned.plan();
-            if (last.ignoresEdits() || !last.sitesToAttest().isEmpty() || isRepeated(last, plans)) {
-                return new StageSequence(plans, UNFORESEEABLE);
+            Plan plan = planned.plan();
+            if (!stages.isEmpty()
+                    && (plan.ignoresEdits() || !plan.sitesToAttest().isEmpty() || isRepeated(plan, plansOf(stages)))) {
+                return new StageSequence(stages, UNFORESEEABLE);
             }
-            plans.add(last);
+            stages.add(Stage.after(stages, plan));
+            if (!mayLeaveWork(plan, forecast.input())) {
+                return new StageSequence(stages, null);
+            }
+            forecast = planning.prepare(forecast.after(plan));
+            result = planning.planNext(forecast);
         }
-        return new StageSequence(plans, "");
+    }
+
+    private static boolean needsUnsupportedChange(PlanResult result) {
+        return result instanceof PlanResult.Refused refused
+                && refused.reasons().stream()
+                        .anyMatch(refusal -> refusal.reason() == Refusal.Reason.UNSUPPORTED_CHANGE);
+    }
+
+    public List<Plan> plans() {
+        return plansOf(stages);
+    }
+
+    private static List<Plan> plansOf(List<Stage> stages) {
+        return stages.stream().flatMap(stage -> Stream.ofNullable(stage.plan())).toList();
     }
 
     /** A change of the whole topology also moves replicas and leaders, so most plans need no forecast. */
@@ -72,8 +111,8 @@ public record StageSequence(List<Plan> plans, String obstacle) {
         return plan.steps().stream().map(Step::action).toList();
     }
 
-    /** Returns whether the plans do everything that the planner has found. */
-    public boolean isComplete() {
-        return obstacle.isEmpty();
+    /** Returns why no further stage was added, in sentences; empty if no work is left. */
+    public String obstacle() {
+        return refusal == null ? "" : refusal.reasons().get(0).problem();
     }
 }

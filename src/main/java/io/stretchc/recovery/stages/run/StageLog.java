@@ -19,8 +19,8 @@ public record StageLog(StagedPlan plan, Recorder journal, Clock clock, ProgressL
     /** Returns the time to pass to {@link #finish}. */
     public long begin(Stage stage) throws RecorderFault {
         journal.write(new Entry.Begin(clock.now(), stage.id()));
-        if (stage.kind().appliesPlan()) {
-            listener.say(plan.labelOf(stage)); // That plan has output of its own.
+        if (stage.kind().appliesPlan() || stage.replacement() != null) {
+            listener.say(plan.labelOf(stage)); // Such a stage has output of its own.
         }
         return clock.nanos();
     }

@@ -1,0 +1,105 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
+import io.stretchc.recovery.stages.replace.StreamReplacement;
+import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
+import io.stretchc.recovery.stages.replace.run.ReplacementRun;
+import io.stretchc.recovery.stages.replace.run.ReplacementSession;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Applies a stage that replaces a stream. It holds the cluster lock, and checks the replacement again before it begins. */
+final class ReplacementStageRun implements AutoCloseable {
+    private final ApplyRun.Context context;
+    private final ResolvedTopology topology;
+    private final StreamReplacement approved;
+    private final ApplyCluster cluster;
+
+    ReplacementStageRun(ApplyRun.Context context, Path topologyFile, StreamReplacement approved) throws QueryFault {
+        this.context = context;
+        this.approved = approved;
+        Connection connection = context.options().connection();
+        try {
+            topology = LiveTopology.load(
+                            topologyFile.toString(), context.console().withoutMessages(), connection)
+                    .topology();
+        } catch (CredentialsException e) {
+            throw QueryFault.login(e.getMessage());
+        }
+        cluster = new ApplyCluster(connection, context.console(), topology, context.lockHolder());
+    }
+
+    void checkCredentials() throws ApplyFailure, QueryFault {
+        new AccountCredentials(cluster, List.of(approved.stream().account())).requirePresent("");
+    }
+
+    /** Returns what is left of the replacement, and refuses if that is impossible now, or not approved. */
+    Optional<PendingReplacement> check() throws ApplyFailure, QueryFault {
+        checkCredentials();
+        ClusterSnapshot snapshot = cluster.lookWithAccounts();
+        if (!context.options().dryRun() && !context.options().noLock()) {
+            cluster.lock();
+            snapshot = cluster.lookWithAccounts(); // The previous holder of the lock may have changed the cluster until
+            // now.
+        }
+        var planner = new ReplacementPlanner(topology, snapshot);
+        Optional<PendingReplacement> pending = planner.findAll().stream()
+                .filter(found -> found.replacement().stream().equals(approved.stream()))
+                .findFirst();
+        boolean isCovered = pending.isPresent()
+                ? approved.covers(pending.get().replacement())
+                : approved.stream().in(snapshot).isPresent()
+                        && (approved.keepsName()
+                                || approved.origin().in(snapshot).isEmpty());
+        if (!isCovered) {
+            throw ApplyFailure.stale(
+                    ApplyFailure.Reason.STREAM_SETTINGS_CHANGED,
+                    List.of(Messages.format("stream `%s` is not the one that the plan replaces", approved.origin())));
+        }
+        Optional<Refusal> refusal = pending.flatMap(planner::findRefusal);
+        if (refusal.isPresent()) {
+            throw ApplyFailure.refused(
+                    ApplyFailure.Reason.PLAN_NO_LONGER_POSSIBLE,
+                    "the stream cannot be replaced now\n\n%s\n\n%s",
+                    refusal.get().problem(),
+                    refusal.get().remedy());
+        }
+        return pending;
+    }
+
+    void apply(ApplyRun.StartListener listener, BooleanSupplier isInterrupted)
+            throws ApplyFailure, QueryFault, RecorderFault {
+        Optional<PendingReplacement> pending = check();
+        Console console = context.console();
+        var session = new ReplacementSession(
+                new LiveAccountStreams(cluster, approved.stream().account(), console.clock()),
+                cluster.look().oldestVersion().orElseThrow(),
+                console.clock(),
+                console,
+                isInterrupted);
+        listener.onStart();
+        if (pending.isPresent()) {
+            new ReplacementRun(session, approved).run();
+        } else {
+            new ReplacementRun(session, approved).finish();
+        }
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}

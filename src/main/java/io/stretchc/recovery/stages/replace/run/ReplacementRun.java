@@ -1,0 +1,104 @@
+package io.stretchc.recovery.stages.replace.run;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.replace.ReplacementForm;
+import io.stretchc.recovery.stages.replace.StreamReplacement;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Replaces a stream, and derives what is left from the streams as they are. A new name takes one {@link StreamHandover}. The
+ * same name takes two, through a temporary stream that accepts the writes while the messages are copied back.
+ */
+public record ReplacementRun(ReplacementSession session, StreamReplacement replacement) {
+    private interface Work {
+        void run() throws ApplyFailure, QueryFault;
+    }
+
+    public void run() throws ApplyFailure {
+        explainFailureOf(this::replace);
+    }
+
+    /** Completes a replacement whose origin is gone. */
+    public void finish() throws ApplyFailure {
+        explainFailureOf(this::openConsumers);
+    }
+
+    private void explainFailureOf(Work work) throws ApplyFailure {
+        try {
+            work.run();
+        } catch (ApplyFailure e) {
+            throw e.hasReason(ApplyFailure.Reason.LOCK_HELD) ? e : stop(e.summary());
+        } catch (QueryFault e) {
+            throw stop(Messages.toOneLine(e.getMessage()));
+        }
+    }
+
+    private void replace() throws ApplyFailure, QueryFault {
+        String name = replacement.stream().name();
+        String origin = replacement.origin().name();
+        if (replacement.keepsName()) {
+            String temporary = ReplacementForm.temporaryName(name);
+            if (hasOriginalStream(name, temporary)) {
+                new StreamHandover(session, name, temporary).run(replacement.changesOfTemporary());
+            }
+            origin = temporary;
+        }
+        new StreamHandover(session, origin, name).run(replacement.changes());
+        openConsumers();
+    }
+
+    private void openConsumers() throws ApplyFailure, QueryFault {
+        String name = replacement.stream().name();
+        new ConsumerHandover(session, replacement.origin().name(), name).resume();
+        ReplacementForm form = session.require(name).form();
+        if (form.findOrigin().isPresent()) {
+            session.streams().update(form.finished());
+        }
+    }
+
+    /** An application that sends its configuration removes the marks of a copy, but not those of its parked origin. */
+    private boolean hasOriginalStream(String name, String temporary) throws QueryFault {
+        Optional<ReplacementForm> own = find(name).filter(form -> !form.isCopyOf(temporary));
+        return own.isPresent()
+                && find(temporary)
+                        .map(form -> form.findCopiedEnd().isEmpty())
+                        .orElseGet(() -> replacement.changes().stream()
+                                .anyMatch(
+                                        change -> !change.isAppliedIn(own.get().json())));
+    }
+
+    private Optional<ReplacementForm> find(String stream) throws QueryFault {
+        return session.streams().find(stream).map(AccountStreams.Reading::form);
+    }
+
+    private ApplyFailure stop(String cause) {
+        return ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, """
+                stream `%s` is not replaced: %s
+
+                %s Fix the cause, then run this command again to resume.""", replacement.origin(), cause, describeState());
+    }
+
+    private String describeState() {
+        String origin = replacement.origin().name();
+        String name = replacement.stream().name();
+        try {
+            if (find(origin)
+                    .filter(form -> form.isOpen() && form.findOrigin().isEmpty())
+                    .isPresent()) {
+                return "The stream accepts writes, and its consumers work.";
+            }
+            for (String copy : List.of(name, ReplacementForm.temporaryName(name))) {
+                if (find(copy).filter(ReplacementForm::isOpen).isPresent()) {
+                    return Messages.format(
+                            "Stream `%s` has the messages and accepts writes, but consumers wait.", copy);
+                }
+            }
+            return "Publishers and consumers wait.";
+        } catch (QueryFault e) {
+            return "Publishers and consumers may be waiting.";
+        }
+    }
+}

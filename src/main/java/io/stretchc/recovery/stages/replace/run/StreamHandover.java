@@ -1,0 +1,241 @@
+package io.stretchc.recovery.stages.replace.run;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.replace.ReplacementForm;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Moves the messages, the writes and the consumers of a stream to a copy with another name, and deletes the origin.
+ *
+ * <ol>
+ *   <li>Create a mirror, and compare it with the origin while clients write.
+ *   <li>Park the origin, compare the rest, promote the mirror, register its message IDs, and open it. A failure until here
+ *       opens the origin again, and deletes the copy.
+ *   <li>Seal the origin, copy its last deletions and the positions of its consumers, and delete it.
+ * </ol>
+ */
+final class StreamHandover {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Writers wait meanwhile. It is longer than an election. */
+    private static final Duration PARKED_PATIENCE = Duration.ofSeconds(15);
+
+    /** The consumer of a mirror that an earlier run has deleted expires within this time. */
+    private static final Duration EXPIRY_OF_MIRROR_CONSUMER = Duration.ofSeconds(20);
+
+    /** The comparison is repeated while clients write, until so few messages are left for the pause. */
+    private static final long FEW_MESSAGES = 200;
+
+    private static final int MAX_ROUNDS = 10;
+
+    private final ReplacementSession session;
+    private final AccountStreams streams;
+    private final String origin;
+    private final String copy;
+    private final ReplacementComparison comparison;
+    private final ConsumerHandover consumers;
+
+    StreamHandover(ReplacementSession session, String origin, String copy) {
+        this.session = session;
+        this.streams = session.streams();
+        this.origin = origin;
+        this.copy = copy;
+        comparison = new ReplacementComparison(session, origin, copy);
+        consumers = new ConsumerHandover(session, origin, copy);
+    }
+
+    /** Does what is left. It does nothing if the origin is gone. */
+    void run(List<StreamSettingChange> changes) throws ApplyFailure, QueryFault {
+        if (streams.find(origin).isEmpty()) {
+            return;
+        }
+        if (streams.find(copy).filter(found -> found.form().isOpen()).isEmpty()) {
+            restoreOrigin();
+            try {
+                moveWrites(changes);
+            } catch (ApplyFailure | QueryFault e) {
+                restoreOrigin();
+                throw e;
+            }
+        }
+        retireOrigin();
+    }
+
+    /** The subjects of an open copy keep the origin from being opened, so no write is ever deleted here. */
+    private void restoreOrigin() throws ApplyFailure, QueryFault {
+        if (streams.find(copy).filter(found -> found.form().isOpen()).isPresent()) {
+            return;
+        }
+        ReplacementForm form = session.require(origin).form();
+        if (!form.restored().equals(form)) {
+            streams.update(form.restored());
+        }
+        if (streams.find(copy)
+                .filter(found -> found.form().isCopyOf(origin) && !found.form().isOpen())
+                .isPresent()) {
+            streams.delete(copy);
+        }
+    }
+
+    private void moveWrites(List<StreamSettingChange> changes) throws ApplyFailure, QueryFault {
+        ReplacementForm original = session.require(origin).form();
+        ReplacementForm open = original.copyAs(copy, changes);
+        if (!isFromTemporary()) {
+            session.await(
+                    EXPIRY_OF_MIRROR_CONSUMER,
+                    () -> streams.isCopied(origin)
+                            ? Optional.of("a stream in another domain copies it, and could miss or repeat messages")
+                            : Optional.empty());
+        }
+        session.listener().say(Messages.format("  Copying stream `%s` to `%s`.", origin, copy));
+        createMirror(original, open);
+        // A client that finds its consumer missing would create it, and receive all messages again.
+        consumers.copyPositions();
+        catchUp();
+        awaitReplicas(origin);
+        awaitReplicas(copy);
+        consumers.copyPositions();
+        comparison.matchSequences(catchUp());
+        catchUp();
+        if (!session.require(origin).form().equals(original)) {
+            throw ApplyFailure.stopped(
+                    ApplyFailure.Reason.STREAM_SETTINGS_CHANGED, "somebody has changed its settings");
+        }
+        session.stopIfInterrupted();
+
+        long parkedNanos = session.clock().nanos();
+        streams.update(original.parked());
+        long end = awaitEnd();
+        comparison.awaitMirror(end, PARKED_PATIENCE);
+        comparison.compareContents(end);
+        promote(open, end);
+        comparison.matchSequences(end);
+        requireUnchanged(open, end);
+        streams.update(original.parked().copiedUpTo(end));
+        streams.update(open);
+        session.listener()
+                .say(Messages.format("  Stream `%s` accepts the writes, which have waited for ", copy)
+                        + Messages.formatSeconds(session.clock().nanos() - parkedNanos) + ".");
+    }
+
+    /** A mirror would answer the direct reads of its origin, also for messages that were deleted there. */
+    private void createMirror(ReplacementForm original, ReplacementForm open) throws ApplyFailure, QueryFault {
+        if (original.allowsDirect() && !isFromTemporary()) {
+            streams.update(original.withSuspendedDirect());
+            streams.create(open.asMirror());
+            streams.update(original);
+        } else {
+            streams.create(open.asMirror());
+        }
+    }
+
+    private boolean isFromTemporary() {
+        return origin.equals(ReplacementForm.temporaryName(copy));
+    }
+
+    /** Returns the sequence up to which the copy is compared. */
+    @CanIgnoreReturnValue
+    private long catchUp() throws ApplyFailure, QueryFault {
+        long end = session.require(origin).lastSequence();
+        for (int round = 1; ; round++) {
+            session.listener().waits(Messages.format("the copy of stream `%s`, and its comparison", origin));
+            comparison.awaitMirror(end, PATIENCE);
+            comparison.compareContents(end);
+            long later = session.require(origin).lastSequence();
+            if (later - end <= FEW_MESSAGES || round == MAX_ROUNDS) {
+                return end;
+            }
+            end = later;
+        }
+    }
+
+    private void awaitReplicas(String stream) throws ApplyFailure, QueryFault {
+        session.await(
+                PATIENCE,
+                () -> streams.isFullyReplicated(stream)
+                        ? Optional.empty()
+                        : Optional.of(Messages.format("stream `%s` is not fully replicated", stream)));
+    }
+
+    /** A parked stream still stores what it has received before. */
+    private long awaitEnd() throws ApplyFailure, QueryFault {
+        session.await(PARKED_PATIENCE, () -> {
+            AccountStreams.Reading parked = session.require(origin);
+            return parked.form().isParked() && streams.endsAt(origin, parked.lastSequence())
+                    ? Optional.empty()
+                    : Optional.of(Messages.format(
+                            "it has not confirmed its last message. That needs the permission to publish to `%s`",
+                            StreamForms.parkedSubject(origin)));
+        });
+        return session.require(origin).lastSequence();
+    }
+
+    private void promote(ReplacementForm open, long end) throws ApplyFailure, QueryFault {
+        streams.update(open.asPromoted());
+        consumers.pauseOthers();
+        Optional<String> problem = streams.registerMessageIds(copy, origin, end);
+        // On the way back from the temporary stream, a failure would leave the readers without a stream.
+        if (problem.isPresent() && !isFromTemporary()) {
+            throw ApplyFailure.stopped(
+                    ApplyFailure.Reason.CALL_FAILED,
+                    "its copy would not recognize all duplicates: %s. A shorter `duplicate_window` leaves fewer IDs to register",
+                    problem.get());
+        }
+        problem.ifPresent(cause -> session.listener()
+                .say(Messages.format(
+                        "Warning: stream `%s` may store a message again that a publisher repeats: %s.", copy, cause)));
+    }
+
+    private void requireUnchanged(ReplacementForm open, long end) throws ApplyFailure, QueryFault {
+        AccountStreams.Reading parked = session.require(origin);
+        AccountStreams.Reading promoted = session.require(copy);
+        if (!parked.form().isParked()
+                || parked.lastSequence() != end
+                || !promoted.form().isParked()) {
+            throw ApplyFailure.stopped(
+                    ApplyFailure.Reason.STREAM_SETTINGS_CHANGED, "a client has opened a parked stream");
+        }
+        if (promoted.lastSequence() < end) {
+            throw ApplyFailure.stopped(
+                    ApplyFailure.Reason.CALL_FAILED,
+                    "its copy would use deleted sequences again. Publish a message to `%s` first",
+                    origin);
+        }
+        long limit = ParsedStreamConfig.parse(open.json()).maxBytes();
+        if (limit > 0 && promoted.bytes() > limit) {
+            throw ApplyFailure.stopped(
+                    ApplyFailure.Reason.UNPLANNED_LOSS, "its copy exceeds `max_bytes`. Raise that limit");
+        }
+    }
+
+    private void retireOrigin() throws ApplyFailure, QueryFault {
+        long end = requireCopiedEnd();
+        awaitReplicas(origin);
+        streams.update(session.require(origin).form().sealed());
+        comparison.copyDeletions(end);
+        awaitReplicas(copy);
+        consumers.handOver();
+        requireCopiedEnd();
+        streams.delete(origin);
+    }
+
+    @CanIgnoreReturnValue
+    private long requireCopiedEnd() throws ApplyFailure, QueryFault {
+        AccountStreams.Reading parked = session.require(origin);
+        long reached = session.require(copy).lastSequence();
+        return parked.form()
+                .findCopiedEnd()
+                .filter(end -> end == parked.lastSequence() && end <= reached)
+                .orElseThrow(() -> ApplyFailure.stopped(ApplyFailure.Reason.UNPLANNED_LOSS, """
+                        stream `%s` accepts writes, but is not known to have all messages of `%s`. Compare the two, and \
+                        delete the one that you do not need""", copy, origin));
+    }
+}
