@@ -1,14 +1,17 @@
 package io.stretchc.application.drill;
 
 import io.stretchc.application.drill.DrillShell.CommandResult;
+import io.stretchc.application.session.PlanFile;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.JournalCodec;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StepId;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,12 +20,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,8 +85,13 @@ final class DrillApply {
         }
     }
 
+    /** A plan with stages is known by its first one. Only that can be a failover, whose steps a drill measures. */
     private static PlanCodec.Reading.Good readPlan(Path planFile) throws DrillException {
-        try (InputStream in = Files.newInputStream(planFile)) {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(planFile))) {
+            if (StagedPlanCodec.isAtStartOf(in)) {
+                StagedPlanCodec.Saved saved = StagedPlanCodec.read(in, MAX_PLAN_BYTES);
+                return new PlanCodec.Reading.Good(saved.plan().plans().get(0), saved.id());
+            }
             if (new PlanCodec().read(in, MAX_PLAN_BYTES) instanceof PlanCodec.Reading.Good good) {
                 return good;
             }
@@ -118,13 +128,30 @@ final class DrillApply {
         }
     }
 
-    /** Reads the entries that {@code apply} has written to its journal so far. */
+    /** Reads the entries about steps that {@code apply} has written so far. Stages have journals of their own. */
     List<Entry> journal() {
-        return readJournal(planFile);
+        String prefix = journalOf(planFile).getFileName() + ".stage-";
+        try (Stream<Path> files = Files.list(planFile.toAbsolutePath().resolveSibling(""))) {
+            List<Entry> ofStages = files.filter(
+                            file -> String.valueOf(file.getFileName()).startsWith(prefix))
+                    .flatMap(file -> readEntries(file).stream())
+                    .sorted(Comparator.comparing(Entry::at))
+                    .toList();
+            return ofStages.isEmpty() ? readJournal(planFile) : ofStages;
+        } catch (IOException e) {
+            return List.of();
+        }
     }
 
     static List<Entry> readJournal(Path planFile) {
-        Path journalFile = planFile.resolveSibling(planFile.getFileName() + ".journal.jsonl");
+        return readEntries(journalOf(planFile));
+    }
+
+    private static Path journalOf(Path planFile) {
+        return Path.of(PlanFile.journalPath(planFile.toString()));
+    }
+
+    private static List<Entry> readEntries(Path journalFile) {
         try (InputStream in = Files.newInputStream(journalFile)) {
             return new JournalCodec().read(in) instanceof JournalCodec.Reading.Good good ? good.entries() : List.of();
         } catch (IOException e) {
