@@ -295,6 +295,24 @@ class ArchitectureTest {
         assertThat(used).containsAll(ARROWS.get(module));
     }
 
+    /** An import that an inherited name hides, or that only a comment uses, leaves no trace in the class files. */
+    @ParameterizedTest
+    @MethodSource("modules")
+    void importsFollowTheDiagram(String module) throws IOException {
+        Pattern importedModule = Pattern.compile("(?m)^import (?:static )?io\\.stretchc\\.(\\w+)");
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/stretchc", module))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(importedModule
+                                .matcher(Files.readString(file))
+                                .results()
+                                .map(match -> match.group(1)))
+                        .as("%s", file)
+                        .allMatch(imported ->
+                                imported.equals(module) || reachableFrom(module).contains(imported));
+            }
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("modules")
     void diagramHasNoRedundantArrow(String module) {

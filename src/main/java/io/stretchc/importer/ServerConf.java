@@ -65,11 +65,6 @@ public record ServerConf(
 
     private static final Pattern FILE_SETTING = Pattern.compile("include|.*_file|credentials");
 
-    public ServerConf withVersion(@Nullable ServerVersion version) {
-        return new ServerConf(
-                file, name, hasExplicitName, settings, version, digest, hostNames, traits, gateways, fingerprints);
-    }
-
     public ServerConf withDigest(@Nullable String newDigest) {
         return new ServerConf(
                 file, name, hasExplicitName, settings, version, newDigest, hostNames, traits, gateways, fingerprints);

@@ -28,10 +28,6 @@ public final class TextLines {
         }
     }
 
-    public void clear() {
-        text.setLength(0);
-    }
-
     @Override
     public String toString() {
         return text.toString();

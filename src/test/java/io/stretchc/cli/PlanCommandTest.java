@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the former names of the options of {@code plan}, and what {@code -o} does to a plan that has a journal. */
+/** Tests what {@code plan -o} does to a plan that has a journal. */
 class PlanCommandTest {
     private static final Instant AT = Instant.parse("2026-01-31T12:00:00Z");
     private static final StepId STEP = new StepId("census");

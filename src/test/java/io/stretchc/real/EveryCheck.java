@@ -123,7 +123,7 @@ record EveryCheck(ResolvedTopology topology, ClusterSnapshot complete) {
         return List.of(
                 new StreamCondition.ReplicaHasSequence(stream, server, 1),
                 new StreamCondition.StreamNotOnServers(stream, servers),
-                new StreamCondition.ReplicasLeaving(stream, servers, 0),
+                new StreamCondition.ReplicasLeaving(stream, servers, 0, /* unless= */ null),
                 new StreamCondition.ConsumerLeadersAmong(stream, servers),
                 new StreamCondition.StreamLeaderAmong(stream, servers),
                 new StreamCondition.StreamWithoutPeer(stream, server.peerId()));

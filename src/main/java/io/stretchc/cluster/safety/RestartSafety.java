@@ -40,11 +40,6 @@ public final class RestartSafety {
                 .collect(Collectors.toSet());
     }
 
-    /** Creates the check for the restart of one server. */
-    public static RestartSafety of(ClusterSnapshot snapshot, ServerName server) {
-        return new RestartSafety(snapshot, List.of(server));
-    }
-
     public QuorumImpact impactOnMetaGroup() {
         MetaGroup meta = snapshot.meta();
         return assess(meta.members(), meta.size(), meta.live().leader() != null);

@@ -32,11 +32,6 @@ public record AccountTier(
         assetLimits = AssetLimits.NONE.equals(assetLimits) ? null : assetLimits;
     }
 
-    /** Creates a tier without limits for single streams and consumers. */
-    public AccountTier(int replicas, long maxStreams, long maxMemory, long maxFile, AccountUsage used) {
-        this(replicas, maxStreams, maxMemory, maxFile, used, null);
-    }
-
     /** Returns the limits that the topology declares for an account, without their use. */
     static AccountTier declaredBy(AccountSpec account) {
         AccountSpec.JetStreamLimits limits = account.jetstream();

@@ -62,10 +62,6 @@ public record Census(
     public record ExpectedServers(
             String cluster, List<ServerName> servers, List<ServerName> standbys, List<String> gateways) {
 
-        /** Expects a cluster without gateways. */
-        public ExpectedServers(String cluster, List<ServerName> servers, List<ServerName> standbys) {
-            this(cluster, servers, standbys, List.of());
-        }
         /** Returns null for a topology of one standalone server. */
         public static @Nullable ExpectedServers of(ResolvedTopology topology) {
             ClusterModel backbone = topology.backbone();

@@ -19,9 +19,4 @@ public record MessageFlow(
         @JsonProperty("stranded_messages") @Nullable Long strandedMessages,
 
         @JsonProperty("lacks_reply") @Stored(optional = true)
-        boolean lacksReply) {
-    /** Creates a flow for which all replies have arrived. */
-    public MessageFlow(List<OriginProgress> copies, @Nullable Long strandedMessages) {
-        this(copies, strandedMessages, /* lacksReply= */ false);
-    }
-}
+        boolean lacksReply) {}

@@ -163,11 +163,6 @@ public final class ParsedStreamConfig {
         return fields.path("persist_mode").asText().equals("async");
     }
 
-    /** Returns whether the {@code metadata} field is present, even if it is empty. */
-    public boolean hasMetadata() {
-        return fields.has("metadata");
-    }
-
     public Map<String, String> metadata() {
         return metadataOf(fields);
     }

@@ -83,16 +83,6 @@ public record ServerHealth(
             @JsonProperty("rejected") @Stored(optional = true)
             boolean rejected) {
 
-        /** Creates an error that is not about a rejected message. */
-        public Failure(String account, String stream, String consumer, String text, boolean stopped, boolean unloaded) {
-            this(account, stream, consumer, text, stopped, unloaded, /* rejected= */ false);
-        }
-
-        /** Creates an error that is not about loading a replica. */
-        public Failure(String account, String stream, String consumer, String text, boolean stopped) {
-            this(account, stream, consumer, text, stopped, /* unloaded= */ false);
-        }
-
         public boolean isAbout(StreamState state) {
             return account.equals(state.account()) && stream.equals(state.name());
         }

@@ -385,23 +385,6 @@ public record ServerState(
         public MetaView(@Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue) {
             this(leader, clusterSize, quorumNeeded, rescue, null, /* isLogSaved= */ true, null);
         }
-
-        /** Creates the view of a server about whose log only RAFTZ has reported, if anything. */
-        public MetaView(
-                @Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue, @Nullable MetaLog log) {
-            this(leader, clusterSize, quorumNeeded, rescue, log, /* isLogSaved= */ false);
-        }
-
-        /** Creates the view of a server that does not report the time of its latest Raft snapshot. */
-        public MetaView(
-                @Nullable ServerName leader,
-                int clusterSize,
-                int quorumNeeded,
-                boolean rescue,
-                @Nullable MetaLog log,
-                boolean isLogSaved) {
-            this(leader, clusterSize, quorumNeeded, rescue, log, isLogSaved, null);
-        }
     }
 
     /**

@@ -30,10 +30,6 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
         SSH_HOSTS
     }
 
-    public Scaffold(String cluster, List<String> sites, int serversPerSite, String version) {
-        this(cluster, sites, serversPerSite, version, Layout.ONE_MACHINE);
-    }
-
     private static final int DEFAULT_PORT_OFFSET = 2;
     private static final int FIRST_CLIENT_PORT = 4220;
     private static final int FIRST_CLUSTER_PORT = 6220;

@@ -8,7 +8,6 @@ import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.platform.json.JsonText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The configuration of a stream or consumer as a mutable set of named settings. A setting is a field of the JetStream API, except
@@ -87,11 +86,6 @@ public final class StreamSettings {
                 .map(source -> source.path("name").asText())
                 .distinct()
                 .toList();
-    }
-
-    public Optional<String> mirrorName() {
-        return Optional.ofNullable(
-                config.path(StreamRequest.MIRROR).path("name").textValue());
     }
 
     List<JsonNode> sources(String name) {

@@ -31,13 +31,6 @@ public final class CommandOutput {
             return state.equals("healthy");
         }
 
-        /** Returns all suggested command lines, in the order of the output. */
-        public List<String> commands() {
-            return next.stream()
-                    .flatMap(step -> Stream.ofNullable(step.command()))
-                    .toList();
-        }
-
         /** Returns the suggested {@code plan} command lines, in the order of the output. */
         public List<String> planCommands() {
             return next.stream()

@@ -64,10 +64,6 @@ final class SshTransport implements AutoCloseable {
 
     private final Map<String, SshClientSettings> clientSettings = new ConcurrentHashMap<>();
 
-    SshTransport(SshSettings settings, Map<String, String> environment, Clock clock) throws IOException {
-        this(settings, environment, new ProcessRunner(environment)::exchange, clock);
-    }
-
     SshTransport(SshSettings settings, Map<String, String> environment, SshProcess process, Clock clock)
             throws IOException {
         this.process = process;

@@ -42,11 +42,6 @@ public record Call(String detail, Duration retryInterval, Making operation, List
         });
     }
 
-    /** Returns the same call with another interval. */
-    Call withRetryInterval(Duration interval) {
-        return new Call(detail, interval, operation, streamsToSave);
-    }
-
     /** Makes the call, on another thread than the engine's. */
     public interface Making {
         Reply make() throws QueryFault;

@@ -22,11 +22,6 @@ public record Declaration(
         @Nullable Topology topology,
         SortedMap<ServerName, String> clusters) {
 
-    /** Creates the declaration of a single cluster. */
-    public Declaration(String uniquePrefix, SortedSet<ServerName> servers, @Nullable Topology topology) {
-        this(uniquePrefix, servers, topology, new TreeMap<>());
-    }
-
     /** Returns the declared cluster of each server and standby if the topology names its clusters; otherwise none. */
     static SortedMap<ServerName, String> clustersOf(ResolvedTopology topology) {
         var clusters = new TreeMap<ServerName, String>();

@@ -112,11 +112,6 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         return List.of();
     }
 
-    /** Returns whether the condition holds only while the meta group has no leader. */
-    default boolean forbidsLeader() {
-        return false;
-    }
-
     /** Returns whether the snapshot must include server configurations, which costs one more request to each server. */
     default boolean needsConfigurations() {
         return false;

@@ -76,11 +76,6 @@ public sealed interface MetaCondition extends Condition {
         public <R> R accept(Visitor<R> visitor) {
             return visitor.noMetaLeaderClaim(this);
         }
-
-        @Override
-        public boolean forbidsLeader() {
-            return true;
-        }
     }
 
     /**
@@ -328,11 +323,6 @@ public sealed interface MetaCondition extends Condition {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.noMetaLeaderKnown(this);
-        }
-
-        @Override
-        public boolean forbidsLeader() {
-            return true;
         }
     }
 

@@ -3,7 +3,6 @@ package io.stretchc.recovery.steps;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.drill.random.InjectedFault.Phase;
 import io.stretchc.platform.text.Messages;
 import java.util.EnumSet;
 import java.util.List;

@@ -417,10 +417,6 @@ public sealed interface StreamCondition extends Condition
             @JsonProperty("unless") @Stored(optional = true) @Nullable
             DestinationLimit unless)
             implements StreamCondition {
-        /** Creates the condition of a move that depends only on its sources. */
-        public ReplicasLeaving(StreamId stream, List<ServerName> servers, int remaining) {
-            this(stream, servers, remaining, null);
-        }
 
         @Override
         public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {

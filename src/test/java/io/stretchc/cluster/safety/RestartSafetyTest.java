@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 
 /** The restart of {@code us_1}, which has a replica of the stream {@code foo} and of its consumer {@code dur}. */
 class RestartSafetyTest {
-    private static final ServerName RESTARTING = new ServerName("us_1");
+    private static final List<ServerName> RESTARTING = List.of(new ServerName("us_1"));
 
     private final ClusterFixture world = ClusterFixture.healthy();
 
     @Test
     void aHealthyClusterAllowsARestart() {
-        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+        assertThat(new RestartSafety(world.snapshot(), RESTARTING).allowsRestart())
                 .isTrue();
     }
 
@@ -24,13 +24,13 @@ class RestartSafetyTest {
     void aLaggingStreamReplicaOnAnotherServerDelaysTheRestart() {
         world.stream("foo").behind.add("us_2");
 
-        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+        assertThat(new RestartSafety(world.snapshot(), RESTARTING).allowsRestart())
                 .isFalse();
     }
 
     @Test
     void aMetaGroupWithoutALeaderDelaysTheRestart() {
-        assertThat(RestartSafety.of(world.leaderless().snapshot(), RESTARTING).allowsRestart())
+        assertThat(new RestartSafety(world.leaderless().snapshot(), RESTARTING).allowsRestart())
                 .isFalse();
     }
 
@@ -51,7 +51,7 @@ class RestartSafetyTest {
     void aConsumerWithOneReplicaDoesNotDelayTheRestart() {
         world.stream("foo").consumerMembers = List.of("us_1");
 
-        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+        assertThat(new RestartSafety(world.snapshot(), RESTARTING).allowsRestart())
                 .isTrue();
     }
 
@@ -59,7 +59,7 @@ class RestartSafetyTest {
     void aConsumerWithTwoReplicasDelaysTheRestartOnlyWhileTheOtherOneLags() {
         world.stream("foo").consumerMembers = List.of("us_1", "emea_1");
 
-        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+        assertThat(new RestartSafety(world.snapshot(), RESTARTING).allowsRestart())
                 .isTrue();
         assertThat(withLaggingConsumerReplica("emea_1").allowsRestart()).isFalse();
     }
@@ -75,8 +75,7 @@ class RestartSafetyTest {
     void aConsumerWhoseLeaderHasLostItsFollowersDoesNotDelayTheRestart() {
         world.stream("foo").consumerMembers = List.of("us_1", "us_3", "emea_3");
 
-        assertThat(RestartSafety.of(world.killed("us_3", "emea_3").snapshot(), RESTARTING)
-                        .findBlockingConsumers())
+        assertThat(new RestartSafety(world.killed("us_3", "emea_3").snapshot(), RESTARTING).findBlockingConsumers())
                 .isEmpty();
     }
 
@@ -84,7 +83,7 @@ class RestartSafetyTest {
     void aConsumerWithAPeerThatIsDownDelaysTheRestart() {
         world.stream("foo").consumerMembers = List.of("us_1", "emea_1", "us_3");
 
-        assertThat(RestartSafety.of(world.killed("us_3").snapshot(), RESTARTING).findBlockingConsumers())
+        assertThat(new RestartSafety(world.killed("us_3").snapshot(), RESTARTING).findBlockingConsumers())
                 .containsExactly("APP/foo/dur");
     }
 
@@ -92,7 +91,7 @@ class RestartSafetyTest {
     void aConsumerWithAStalePeerDoesNotDelayTheRestart() {
         world.stream("foo").consumerMembers = List.of("us_1", "emea_1", "removed_1");
 
-        assertThat(RestartSafety.of(world.snapshot(), RESTARTING).allowsRestart())
+        assertThat(new RestartSafety(world.snapshot(), RESTARTING).allowsRestart())
                 .isTrue();
     }
 
@@ -101,6 +100,6 @@ class RestartSafetyTest {
                 .withMappedMembers((group, peer) -> !group.consumer().isEmpty() && peer.is(new ServerName(server))
                         ? peer.withKeepsUp(false)
                         : peer);
-        return RestartSafety.of(snapshot, RESTARTING);
+        return new RestartSafety(snapshot, RESTARTING);
     }
 }

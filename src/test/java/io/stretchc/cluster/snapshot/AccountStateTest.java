@@ -97,7 +97,7 @@ class AccountStateTest {
     }
 
     private static AccountTier tier(int replicas, long maxStreams, long maxFile) {
-        return new AccountTier(replicas, maxStreams, 0, maxFile, AccountUsage.NONE);
+        return new AccountTier(replicas, maxStreams, 0, maxFile, AccountUsage.NONE, /* assetLimits= */ null);
     }
 
     private static StreamState stream(int replicas, long bytes, long maxBytes) {

@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CensusTest {
-    private static final Census.ExpectedServers EXPECTED =
-            new Census.ExpectedServers("C", List.of(name("a"), name("b")), List.of(name("arbiter")));
+    private static final Census.ExpectedServers EXPECTED = new Census.ExpectedServers(
+            "C", List.of(name("a"), name("b")), List.of(name("arbiter")), /* gateways= */ List.of());
 
     private static ServerName name(String text) {
         return new ServerName(text);

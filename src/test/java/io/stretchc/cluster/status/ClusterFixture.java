@@ -327,7 +327,14 @@ public final class ClusterFixture {
 
     /** Makes a server report that its replica of a stream has stopped after a write error. */
     public ClusterFixture stopped(String stream, String server) {
-        var error = new ServerHealth.Failure("APP", stream, "", "stream write error: disk", /* stopped= */ true);
+        var error = new ServerHealth.Failure(
+                "APP",
+                stream,
+                "",
+                "stream write error: disk",
+                /* stopped= */ true,
+                /* unloaded= */ false,
+                /* rejected= */ false);
         server(server).health = new ServerHealth(/* answered= */ true, List.of(error));
         stream(stream).behind.add(server);
         return this;
@@ -387,7 +394,13 @@ public final class ClusterFixture {
         long lastEntry = empty.contains(name) ? 0 : 9;
         var log = empty.isEmpty() ? null : new ServerState.MetaLog(lastEntry, 0);
         var view = new MetaView(
-                claimant == null ? null : new ServerName(claimant), size, needed, rescue, log, /* isLogSaved= */ true);
+                claimant == null ? null : new ServerName(claimant),
+                size,
+                needed,
+                rescue,
+                log,
+                /* isLogSaved= */ true,
+                /* lastSavedSecond= */ null);
         return new ServerState(
                 new ServerName(name),
                 new ServerName(name).peerId(),

@@ -85,12 +85,12 @@ class CommandOutputTest {
     void anInvariantHoldsOnlyIfThatIsKnown() {
         assertThat(CommandOutput.holds(verify(ClusterFixture.healthy()), "IV410"))
                 .isTrue();
-        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), 0L)), "IV410"))
+        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), 0L, /* lacksReply= */ false)), "IV410"))
                 .isTrue();
 
-        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), 1L)), "IV410"))
+        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), 1L, /* lacksReply= */ false)), "IV410"))
                 .isFalse();
-        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), null)), "IV410"))
+        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), null, /* lacksReply= */ false)), "IV410"))
                 .isFalse();
         assertThat(CommandOutput.holds("stretchc: no", "IV410")).isFalse();
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
 import io.stretchc.language.topology.SshSettings;
+import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.steps.ShellWord;
 import java.io.IOException;
@@ -47,8 +48,9 @@ class SshTransportTest {
         writeProgram("sudo", "shift; exec \"$@\"");
         write("configuration", "connecttimeout none");
         write("login", "");
-        transport =
-                new SshTransport(SshSettings.DEFAULT, Map.of("PATH", directory + ":/usr/bin:/bin"), new StoppedClock());
+        Map<String, String> environment = Map.of("PATH", directory + ":/usr/bin:/bin");
+        transport = new SshTransport(
+                SshSettings.DEFAULT, environment, new ProcessRunner(environment)::exchange, new StoppedClock());
     }
 
     /** Every connection that fails has failed at once. */

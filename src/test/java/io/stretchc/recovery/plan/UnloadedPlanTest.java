@@ -27,7 +27,8 @@ class UnloadedPlanTest {
         world.stream("foo").behind.add(FAILED.text());
         world.server(FAILED.text()).health = new ServerHealth(
                 /* answered= */ true,
-                List.of(new ServerHealth.Failure("APP", "foo", "", ERROR, /* stopped= */ false, /* unloaded= */ true)));
+                List.of(new ServerHealth.Failure(
+                        "APP", "foo", "", ERROR, /* stopped= */ false, /* unloaded= */ true, /* rejected= */ false)));
     }
 
     @Test

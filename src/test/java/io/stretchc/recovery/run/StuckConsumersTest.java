@@ -123,7 +123,8 @@ class StuckConsumersTest {
 
     @Test
     void noCommandScalesAConsumerDownThatItsAccountCannotScaleUpAgain() {
-        var tier = new AccountTier(3, AccountTier.UNLIMITED, 0, AccountTier.UNLIMITED, AccountUsage.NONE);
+        var tier = new AccountTier(
+                3, AccountTier.UNLIMITED, 0, AccountTier.UNLIMITED, AccountUsage.NONE, /* assetLimits= */ null);
         ClusterSnapshot snapshot = StuckClusters.withFoo(
                         ClusterFixture.healthy().snapshot(), StuckConsumersTest::withLaggingConsumer)
                 .withAccounts(List.of(

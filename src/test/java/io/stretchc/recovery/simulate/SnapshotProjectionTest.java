@@ -173,7 +173,7 @@ class SnapshotProjectionTest {
                 all.add(new StreamCondition.StreamNotOnServers(id, List.of(name)));
                 all.add(new StreamCondition.StreamWithoutPeer(id, name.peerId()));
                 all.add(new StreamCondition.StreamLeaderAmong(id, List.of(name)));
-                all.add(new StreamCondition.ReplicasLeaving(id, List.of(name), 0));
+                all.add(new StreamCondition.ReplicasLeaving(id, List.of(name), 0, /* unless= */ null));
 
                 all.add(new StreamCondition.NewPeersFilled(id, 5));
             }

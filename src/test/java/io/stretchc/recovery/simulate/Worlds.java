@@ -46,7 +46,7 @@ public final class Worlds {
         nodes.values().stream()
                 .filter(n -> n.role() == Role.SERVER && n.site() != null)
                 .forEach(n -> servers.add(n.name()));
-        var declared = new Declaration(uniquePrefix, servers, null);
+        var declared = new Declaration(uniquePrefix, servers, null, new TreeMap<>());
         return new World(declared, nodes, reserves, meta, streams, cuts, attested, removed, new TreeSet<>());
     }
 

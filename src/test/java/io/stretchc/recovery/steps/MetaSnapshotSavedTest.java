@@ -174,7 +174,13 @@ final class MetaSnapshotSavedTest {
 
     private static ClusterSnapshot withLog(ClusterSnapshot healthy, ServerState.@Nullable MetaLog log) {
         var view = new ServerState.MetaView(
-                healthy.meta().live().leader(), healthy.meta().size(), 0, /* rescue= */ false, log);
+                healthy.meta().live().leader(),
+                healthy.meta().size(),
+                0,
+                /* rescue= */ false,
+                log,
+                /* isLogSaved= */ false,
+                /* lastSavedSecond= */ null);
         return withView(healthy, view);
     }
 

@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.MoveStream;
@@ -293,7 +294,7 @@ class ShellPlanTest {
         environment.put("SILENT", "emea_1");
         Plan plan = LostSite.recover("2.15.1");
         Step rescue = plan.steps().stream()
-                .filter(step -> step.before().stream().anyMatch(Condition::forbidsLeader))
+                .filter(step -> step.before().contains(new MetaCondition.NoMetaLeaderKnown()))
                 .findFirst()
                 .orElseThrow();
 

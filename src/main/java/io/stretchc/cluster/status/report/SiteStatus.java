@@ -18,14 +18,4 @@ public record SiteStatus(
         @JsonProperty("answering") int reachable,
         @JsonProperty("reserves") int standbys,
         @JsonProperty("cut_off") int partitioned,
-        @JsonProperty("preferred") boolean preferred) {
-    /** Returns whether no server responds through the cluster, but some accept connections. */
-    public boolean isPartitioned() {
-        return isUnreachable() && partitioned > 0;
-    }
-
-    /** Returns whether no server responds. The site is down or partitioned; from outside, both can look alike. */
-    public boolean isUnreachable() {
-        return expected > 0 && reachable == 0;
-    }
-}
+        @JsonProperty("preferred") boolean preferred) {}

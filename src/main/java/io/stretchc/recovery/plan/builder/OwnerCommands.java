@@ -23,12 +23,7 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
                 commands);
     }
 
-    /** Leaves it to the owner to add the peers that the stream lacks, which nats-server does only from 2.15 on. */
-    public void leaveMissingPeers(PlanFindings findings) {
-        leaveMissingPeers(findings, stream.peers().size());
-    }
-
-    /** Like {@link #leaveMissingPeers(PlanFindings)}, for a stream of which only so many peers are to stay. */
+    /** Leaves it to the owner to add peers to those that stay, which nats-server does only from 2.15 on. */
     public void leaveMissingPeers(PlanFindings findings, int stayingPeers) {
         findings.leaveToOwner(
                 stream.id(),

@@ -101,7 +101,7 @@ final class StatusAgreesWithVerifyTest {
             case IV410 ->
                 List.of(w -> {
                     w.stream("foo").retention = "workqueue";
-                    w.stream("foo").flow = new MessageFlow(List.of(), 2L);
+                    w.stream("foo").flow = new MessageFlow(List.of(), 2L, /* lacksReply= */ false);
                 });
             case IV108, IV213, IV404, IV408 -> throw new AssertionError("needs files, another topology, or hosts");
             case IV411 -> throw new AssertionError("needs Raft groups, which ConsumerReturnProbeTest has");

@@ -292,7 +292,7 @@ final class StatusReaderTest {
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
         wording.expect(status.headline());
-        assertThat(status.sites().get(0).isUnreachable()).isTrue();
+        assertThat(status.sites().get(0).reachable()).isZero();
     }
 
     @Test
@@ -304,7 +304,8 @@ final class StatusReaderTest {
         assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
         wording.expect(status.headline());
         assertThat(commands(status)).isEmpty();
-        assertThat(status.sites().get(0).isPartitioned()).isTrue();
+        assertThat(status.sites().get(0).reachable()).isZero();
+        assertThat(status.sites().get(0).partitioned()).isEqualTo(3);
         assertThat(status.servers()).filteredOn(ServerStatus::isPartitioned).hasSize(3);
     }
 

@@ -32,8 +32,14 @@ final class ServerReportChecksTest {
 
     @Test
     void otherErrorsOfAHealthCheckAreQuoted() {
-        var error =
-                new ServerHealth.Failure("", "", "", "JetStream is still recovering meta layer", /* stopped= */ false);
+        var error = new ServerHealth.Failure(
+                "",
+                "",
+                "",
+                "JetStream is still recovering meta layer",
+                /* stopped= */ false,
+                /* unloaded= */ false,
+                /* rejected= */ false);
         world.server("us_3").health = new ServerHealth(/* answered= */ true, List.of(error));
 
         assertThat(world.status().clusterProblems()).singleElement().satisfies(problem -> {

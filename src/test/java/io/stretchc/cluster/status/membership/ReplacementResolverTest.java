@@ -42,7 +42,8 @@ class ReplacementResolverTest {
         var expected = new Census.ExpectedServers(
                 cluster.name(),
                 cluster.servers().stream().map(ServerModel::name).toList(),
-                List.of());
+                List.of(),
+                /* gateways= */ List.of());
         assertThat(Census.of(replaced().snapshot(), expected).missing()).isEmpty();
         assertThat(Census.of(replaced().snapshot(), expected).undeclared()).isEmpty();
     }

@@ -140,7 +140,13 @@ class AccountLimitsTest {
     }
 
     private static AccountTier tier(int replicas, long maxStreams) {
-        return new AccountTier(replicas, maxStreams, AccountTier.UNLIMITED, AccountTier.UNLIMITED, AccountUsage.NONE);
+        return new AccountTier(
+                replicas,
+                maxStreams,
+                AccountTier.UNLIMITED,
+                AccountTier.UNLIMITED,
+                AccountUsage.NONE,
+                /* assetLimits= */ null);
     }
 
     private static PlanResult result(ClusterFixture world, Scenario scenario, AccountTier... tiers) {

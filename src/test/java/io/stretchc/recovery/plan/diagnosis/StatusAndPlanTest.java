@@ -47,7 +47,7 @@ final class StatusAndPlanTest {
             List<String> named = CommandOutput.read(
                             CommandOutput.Status.class, run(snapshot, "status", topology, "--format", "json"))
                     .orElseThrow()
-                    .commands();
+                    .planCommands();
 
             assertThat(makesPlan(snapshot, defaultCommand))
                     .as("seed %d, %s", seed, named)

@@ -178,8 +178,14 @@ final class ReplicaGuardTest {
     @Test
     void theNextServerDoesNotRestartWhileTheLastReportsAnError() {
         SimulatedRun run = SimulatedRun.of("upgrade", "2.12.15");
-        var error =
-                new ServerHealth.Failure("", "", "", "JetStream is still recovering meta layer", /* stopped= */ false);
+        var error = new ServerHealth.Failure(
+                "",
+                "",
+                "",
+                "JetStream is still recovering meta layer",
+                /* stopped= */ false,
+                /* unloaded= */ false,
+                /* rejected= */ false);
         run.cluster().snapshotFilter =
                 afterRestart(run, server -> server.withHealth(new ServerHealth(/* answered= */ true, List.of(error))));
 
