@@ -3,11 +3,9 @@ package io.stretchc.cli;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cli.common.AbstractCommand;
-import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code stretchc generate-completion}: prints picocli's shell completion script. */
 @Command(
@@ -23,15 +21,9 @@ final class GenerateCompletionCommand extends AbstractCommand {
         return ExitCode.OK;
     }
 
-    /** picocli omits what the help hides, but scenario subcommands and former option names still work. */
+    /** picocli omits what the help hides, but the subcommands of {@code plan} are to be completed too. */
     private static void revealHidden(CommandSpec command) {
         command.usageMessage().hidden(false);
-        for (OptionSpec option : List.copyOf(command.options())) {
-            if (option.hidden()) {
-                command.remove(option);
-                command.addOption(option.toBuilder().hidden(false).build());
-            }
-        }
         command.subcommands().values().forEach(subcommand -> revealHidden(subcommand.getCommandSpec()));
     }
 }

@@ -111,7 +111,7 @@ final class HelpLayout {
 
     private String options(OptionSection section) {
         List<Row> rows = command.options().stream()
-                .filter(option -> !option.hidden() && OptionSection.of(option, command) == section)
+                .filter(option -> OptionSection.of(option, command) == section)
                 .sorted(Comparator.comparing(option -> !option.required()))
                 .map(option -> new Row(label(option), describe(option)))
                 .toList();
@@ -159,13 +159,10 @@ final class HelpLayout {
         return String.join(" ", argument.description()).replace("%%", "%");
     }
 
-    /** Shows the short name and the first long name. Further long names are former ones. */
+    /** Shows the short name and the long name. */
     private static String label(OptionSpec option) {
         String shortName = option.shortestName().length() == 2 ? option.shortestName() + ", " : "    ";
-        String longName = Stream.of(option.names())
-                .filter(name -> name.startsWith("--"))
-                .findFirst()
-                .orElse("");
+        String longName = option.longestName();
         if (option.arity().max() == 0) {
             return shortName + longName;
         }

@@ -1,6 +1,7 @@
 package io.stretchc.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.stretchc.Topologies;
@@ -17,7 +18,6 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -41,9 +40,9 @@ class ManualCommandsTest {
         int count = 0;
         for (ManualPage page : ManualPage.readAll()) {
             for (List<String> command : page.blockCommands().toList()) {
-                assertThat(matchedOptions(parse(command)))
+                assertThatCode(() -> parse(command))
                         .as("%s: stretchc %s", page.path(), command)
-                        .noneMatch(OptionSpec::hidden);
+                        .doesNotThrowAnyException();
                 count++;
             }
         }
@@ -144,14 +143,6 @@ class ManualCommandsTest {
     private static boolean lacksOnlyArguments(Throwable failure) {
         return failure instanceof MissingParameterException missing
                 && missing.getCommandLine().getUnmatchedArguments().isEmpty();
-    }
-
-    private static List<OptionSpec> matchedOptions(ParseResult command) {
-        var options = new ArrayList<>(command.matchedOptions());
-        if (command.hasSubcommand()) {
-            options.addAll(matchedOptions(command.subcommand()));
-        }
-        return options;
     }
 
     private static ParseResult parse(List<String> arguments) {

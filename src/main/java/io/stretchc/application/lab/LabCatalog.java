@@ -63,7 +63,7 @@ public record LabCatalog(LabHome home) {
 
     /**
      * Finds the lab of a topology by the names of its cluster and servers. If no lab has these server names, a running
-     * lab of the same cluster matches: its servers may have been renamed, as by {@code plan restore}. The topology of one mirrored site finds that site alone.
+     * lab of the same cluster matches: its servers may have been renamed, as by {@code plan --rebuild}. The topology of one mirrored site finds that site alone.
      *
      * @throws LocalServerException if several labs match
      */
