@@ -193,10 +193,19 @@ final class StreamReplacementIT {
                 == 0;
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"2.12.15", "2.15.4"})
+    @Test
     @Tag("long")
-    void aReplacementFinishesAlthoughApplyIsKilledAtEveryChange(String version, @TempDir Path home) throws Exception {
+    void aReplacementFinishesAlthoughApplyIsKilledAtEveryChange(@TempDir Path home) throws Exception {
+        replaceWithKills("2.15.4", home);
+    }
+
+    @Test
+    @Tag("long")
+    void positionsSurviveTheKillsWithoutAReset(@TempDir Path home) throws Exception {
+        replaceWithKills("2.12.15", home);
+    }
+
+    private static void replaceWithKills(String version, Path home) throws Exception {
         try (var cluster = new EditedCluster(home, version, PORTS + 40);
                 var client = new ApiClient(cluster.connect("app", Operator.APP_PASSWORD))) {
             create(cluster, client, "ORDERS", REPLICATED + ",\"storage\":\"memory\"");

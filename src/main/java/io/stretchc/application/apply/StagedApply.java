@@ -3,7 +3,9 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LocalCluster;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
@@ -304,8 +306,28 @@ public final class StagedApply implements ApplyTarget {
     }
 
     @Override
-    public void complete() {
+    public void complete() throws ApplyFailure, CredentialsException {
+        if (plan.deploysTopology()
+                && plan.stages().get(plan.stages().size() - 1).plan() == null) {
+            recordInLab();
+        }
         console.say("Next: stretchc status " + options.commandArguments(source.file()));
+    }
+
+    /** A replacement may have been all that the topology needed, so that no plan of a stage has recorded it. */
+    private void recordInLab() throws ApplyFailure, CredentialsException {
+        Console quiet = console.withoutMessages();
+        LiveTopology topology = LiveTopology.load(source.file().toString(), quiet, options.connection());
+        LocalCluster lab = topology.localCluster().orElse(null);
+        if (lab == null) {
+            return;
+        }
+        try {
+            lab.beginChange(quiet, topology, source.file());
+            lab.completeChange(quiet, topology, source.file());
+        } catch (LocalServerException e) {
+            throw ApplyFailure.stopped(Reason.LAB_FAILED, "%s", e.getMessage());
+        }
     }
 
     @Override

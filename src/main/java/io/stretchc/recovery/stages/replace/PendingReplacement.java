@@ -54,15 +54,13 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
         Optional<StreamState> temporary =
                 named.apply(temporaryName).filter(stream -> formOf(stream).isCopyOf(id.name()));
         Optional<String> copied = own.flatMap(stream -> formOf(stream).findOrigin());
-        Optional<String> formerName = copied.filter(name -> !name.equals(temporaryName))
-                .or(() -> Optional.ofNullable(declared.renamedFrom())
-                        .filter(name -> temporary.isEmpty()
-                                && named.apply(name)
-                                        .filter(former -> own.isEmpty()
-                                                || formOf(former)
-                                                        .findCopiedEnd()
-                                                        .isPresent())
-                                        .isPresent()));
+        Optional<String> renamed = Optional.ofNullable(declared.renamedFrom())
+                .flatMap(named)
+                .filter(former ->
+                        temporary.isEmpty() && (own.isEmpty() || formOf(former).isParkedOrigin()))
+                .map(StreamState::name);
+        Optional<String> formerName =
+                copied.filter(name -> !name.equals(temporaryName)).or(() -> renamed);
         List<StreamState> parts = Stream.of(own, temporary, formerName.flatMap(named))
                 .flatMap(Optional::stream)
                 .toList();
@@ -131,8 +129,7 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
         return !StreamId.of(source).equals(replacement.origin())
                 || formOf(source).findOrigin().isPresent()
                 || parts.stream()
-                        .anyMatch(part -> !part.equals(source)
-                                && formOf(part).findCopiedEnd().isPresent());
+                        .anyMatch(part -> !part.equals(source) && formOf(part).isParkedOrigin());
     }
 
     /** Returns the configuration of the stream afterwards. */

@@ -64,7 +64,7 @@ public record ReplacementRun(ReplacementSession session, StreamReplacement repla
         Optional<ReplacementForm> own = find(name).filter(form -> !form.isCopyOf(temporary));
         return own.isPresent()
                 && find(temporary)
-                        .map(form -> form.findCopiedEnd().isEmpty())
+                        .map(form -> !form.isParkedOrigin())
                         .orElseGet(() -> replacement.changes().stream()
                                 .anyMatch(
                                         change -> !change.isAppliedIn(own.get().json())));

@@ -235,7 +235,7 @@ final class StreamHandover {
                 .findCopiedEnd()
                 .filter(end -> end == parked.lastSequence() && end <= reached)
                 .orElseThrow(() -> ApplyFailure.stopped(ApplyFailure.Reason.UNPLANNED_LOSS, """
-                        stream `%s` accepts writes, but is not known to have all messages of `%s`. Compare the two, and \
-                        delete the one that you do not need""", copy, origin));
+                        stream `%s` accepts writes, but is not known to have all messages of `%s`. Save those that \
+                        it lacks, and then delete `%s`""", copy, origin, origin));
     }
 }
