@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,6 +29,7 @@ final class EditedCluster extends Operator implements AutoCloseable {
     static final String PREVIOUS = "previous.yaml";
     static final List<String> STREAMS = List.of("ALL", "ON_n1", "ON_n2", "ON_n3");
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final String EXTRA = "# further settings";
     private static final String TEXT = """
             format: 1
             cluster: { name: C, server_version: "%s" }
@@ -59,6 +61,13 @@ final class EditedCluster extends Operator implements AutoCloseable {
      */
     EditedCluster(Path directory, String version, int firstPort, String extra, Map<String, String> variables)
             throws IOException {
+        this(directory, version, firstPort, text -> text.replace(EXTRA, extra), variables);
+    }
+
+    /** Starts the servers with an edited topology. */
+    EditedCluster(
+            Path directory, String version, int firstPort, UnaryOperator<String> edit, Map<String, String> variables)
+            throws IOException {
         super(directory.resolve("operator"));
         this.home = file("");
         this.version = version;
@@ -69,7 +78,8 @@ final class EditedCluster extends Operator implements AutoCloseable {
                 .mapToObj(number -> "{ name: n%s, ports: { client: %s, cluster: %s } }"
                         .formatted(number, firstPort + number, firstPort + 10 + number))
                 .collect(Collectors.joining(", "));
-        Path compiled = CompiledTopologies.compileText(TOPOLOGY, TEXT.formatted(version, extra, declared), home);
+        Path compiled =
+                CompiledTopologies.compileText(TOPOLOGY, edit.apply(TEXT.formatted(version, EXTRA, declared)), home);
         var serverEnvironment = new HashMap<>(environment);
         serverEnvironment.putAll(variables);
         servers = RealCluster.boot(Binaries.of(version), compiled.resolve("C"), home, serverEnvironment);

@@ -28,7 +28,6 @@ final class RefusedChangesIT {
     private static final String PLAIN = topology(servers(1, 2, 3), "APP");
     private static final String OLD_KEY = "key: { env: OLD_KEY }";
     private static final String NEW_KEY = "key: { env: NEW_KEY }";
-    private static final String ROUTE_USER = "authorization: { user: route, password: { env: OLD_KEY } }";
 
     @TempDir
     private Path home = Path.of("");
@@ -60,14 +59,11 @@ final class RefusedChangesIT {
 
     @Test
     @Tag("slow")
-    void allRouteAddressesChangeInTwoPlans() throws IOException {
-        String allButOne = withNewRoutePort(withNewRoutePort(PLAIN, 1), 2);
+    void allRouteAddressesChangeButNotAllServers() throws IOException {
         RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
 
-        cluster.assertRefused(withNewRoutePort(allButOne, 3), "keep the old address of one server");
         cluster.assertRefused(topology(servers(4, 5, 6), "APP"), "move the servers one at a time");
-        cluster.change(allButOne);
-        cluster.change(withNewRoutePort(allButOne, 3));
+        cluster.changeInStages(withNewRoutePort(withNewRoutePort(withNewRoutePort(PLAIN, 1), 2), 3), 2);
 
         cluster.assertClientsContinue(1, "app");
         cluster.assertNoChanges();
@@ -76,44 +72,12 @@ final class RefusedChangesIT {
     @Test
     @Tag("long")
     @Tag("refusals")
-    void routeCredentialsChangeInTwoPlans() throws IOException {
-        String closed = withRoutes(ROUTE_USER);
-        RefusedDeployment cluster = RefusedDeployment.start(home, closed);
-
-        cluster.assertRefused(closed.replace("OLD_KEY", "NEW_KEY"), "first remove `authorization`");
-        cluster.change(PLAIN);
-        cluster.change(closed.replace("OLD_KEY", "NEW_KEY"));
-
-        cluster.assertClientsContinue(1, "app");
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("refusals")
-    void seedRoutesGetCredentialsByWayOfAFullMesh() throws IOException {
-        String seeds = "mode: seeds, seeds_per_site: 2";
-        RefusedDeployment cluster = RefusedDeployment.start(home, withRoutes(seeds));
-
-        cluster.assertRefused(withRoutes(seeds + ", " + ROUTE_USER), "Apply `routes.mode: full_mesh` first");
-        cluster.change(withRoutes("mode: full_mesh"));
-        cluster.change(withRoutes("mode: full_mesh, " + ROUTE_USER));
-        cluster.converge(withRoutes(seeds + ", " + ROUTE_USER));
-        cluster.planAndApply("--restart");
-
-        cluster.assertClientsContinue(1, "app");
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("refusals")
-    void routesGetTlsOnItsOwnAndANewAuthorityInThreePlans() throws Exception {
+    void routesGetTlsWithRestartsAndANewAuthorityInThreePlans() throws Exception {
         String restarting = PLAIN.replace("defaults: {", "defaults: { extra: { max_subscriptions: 50000 },");
         createAuthorities();
         RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
 
-        cluster.assertRefused(restarting + tls("cluster", "old", "old"), "Apply the change of `tls` on its own first");
-        cluster.change(PLAIN + tls("cluster", "old", "old"));
-        cluster.change(restarting + tls("cluster", "old", "old"));
+        cluster.changeInStages(restarting + tls("cluster", "old", "old"), 2);
         replaceAuthority(cluster, restarting, "cluster");
 
         cluster.assertClientsContinue(1, "app");
@@ -264,10 +228,6 @@ final class RefusedChangesIT {
 
     private static String encrypted(int n, String key) {
         return server(n).replace("ports:", "extra: { jetstream: { %s } }, ports:".formatted(key));
-    }
-
-    private static String withRoutes(String routes) {
-        return PLAIN.replace("name: C,", "name: C, routes: { %s },".formatted(routes));
     }
 
     private static String withNewRoutePort(String topology, int server) {

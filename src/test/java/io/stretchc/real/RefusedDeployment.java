@@ -145,6 +145,16 @@ final class RefusedDeployment extends Operator {
         planAndApply("--from", PREVIOUS);
     }
 
+    /** Makes a change with one plan, which has this many stages. */
+    void changeInStages(String topology, int stages) throws IOException {
+        Files.copy(file(TOPOLOGY), file(PREVIOUS), StandardCopyOption.REPLACE_EXISTING);
+        compile(topology);
+        CommandRun plan = tryPlan("--from", PREVIOUS);
+        assertThat(plan.code()).as("%s", plan).isZero();
+        assertThat(PlanFiles.readStages(file(PLAN))).hasSize(stages);
+        apply();
+    }
+
     /** Ends a procedure that had manual steps: the cluster must then match a topology. */
     void converge(String topology) throws IOException {
         compile(topology);

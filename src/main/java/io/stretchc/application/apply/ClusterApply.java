@@ -149,11 +149,21 @@ final class ClusterApply implements ApplyTarget {
 
     @Override
     public BooleanSupplier chooseDriver() throws ApplyFailure, CredentialsException {
-        var drivers = new DriverFactory(console, options, plan, planId, topology, progress);
-        ServerRuntime driver = drivers.createDriver();
+        ServerRuntime driver = drivers().createDriver();
         chosenDriver = driver;
-        drivers.checkCompiledFilesAreCurrent(source.file().toString());
+        if (!writesCompiledFiles()) {
+            drivers().checkCompiledFilesAreCurrent(source.file().toString());
+        }
         return driver::copies;
+    }
+
+    private DriverFactory drivers() {
+        return new DriverFactory(console, options, plan, planId, topology, progress);
+    }
+
+    /** Until such a stage runs, the files are those of another one. Those of the last were checked before the first. */
+    private boolean writesCompiledFiles() {
+        return console.view().intermediate() != null && drivers().deploysCompiledFiles();
     }
 
     private ServerRuntime driver() {
@@ -192,7 +202,9 @@ final class ClusterApply implements ApplyTarget {
             return Optional.of(nothing.reason());
         }
         watchRemovals();
-        hosts.runPreflight(driver(), progress);
+        if (!writesCompiledFiles()) {
+            hosts.runPreflight(driver(), progress);
+        }
         checkCredentials(accounts, snapshot);
         checkMovesCanBeCancelled(decision, snapshot);
         if (options.backupTo() == null) { // Otherwise that backup may make the copies needless.
@@ -383,8 +395,13 @@ final class ClusterApply implements ApplyTarget {
      * the old values of the configurations and settings that it replaces.
      */
     void checkAhead() throws ApplyFailure, QueryFault, CredentialsException {
-        new DriverFactory(console, options, plan, planId, topology, progress)
-                .checkCompiledFilesAreCurrent(source.file().toString());
+        if (!plan.hasIntermediateConfiguration()) {
+            drivers().checkCompiledFilesAreCurrent(source.file().toString());
+            if (console.view().intermediate() != null && PlanGoal.of(plan).changesTopology()) {
+                // The servers must not be left with an intermediate configuration.
+                hosts.runPreflight(drivers().createDriver(), progress);
+            }
+        }
         new AccountCredentials(cluster, requiredAccounts()).requirePresent("");
         if (PlanGoal.of(plan).changesTopology()) {
             PlanSelection selection = selectionFor(replanner().inputFor(cluster.look()));
@@ -452,6 +469,9 @@ final class ClusterApply implements ApplyTarget {
 
     @Override
     public Engine.End run(Consent consent, @Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
+        if (writesCompiledFiles()) {
+            drivers().writeCompiledFiles(source.file().toString());
+        }
         LiveReplanner replanner = replanner();
         boolean isRecorded = !isStage && !options.file().equals("-") && ChangedServers.areAffectedBy(plan);
         var unfinished = new UnfinishedApply(console, topology, source.file());

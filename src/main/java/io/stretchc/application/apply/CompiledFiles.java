@@ -10,6 +10,7 @@ import io.stretchc.compiler.files.FileChange;
 import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.language.topology.ServerName;
 import java.io.IOException;
@@ -17,7 +18,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -35,12 +38,7 @@ record CompiledFiles(OutputDirectory directory, List<FileChange> differences) {
      */
     static CompiledFiles read(Console console, String out, String file, Set<ServerName> servers) {
         ClusterModel cluster = TopologyLoader.read(console, file, null).backbone();
-        var compiler = new ConfigCompiler(Resources.templates());
-        var texts = new TreeMap<String, String>();
-        Stream.concat(
-                        compiler.servers(cluster, m -> servers.contains(m.name())).stream(),
-                        Stream.of(compiler.accounts(cluster)))
-                .forEach(f -> texts.put(f.path().substring(cluster.directory().length() + 1), f.text()));
+        SortedMap<String, String> texts = compile(cluster, server -> servers.contains(server.name()));
         var directory = new OutputDirectory(
                 Path.of(out).resolve(cluster.directory()),
                 String.valueOf(Path.of(file).getFileName()));
@@ -79,6 +77,33 @@ record CompiledFiles(OutputDirectory directory, List<FileChange> differences) {
                     directory.root().toAbsolutePath().normalize());
             directory.apply(directory.findPartialChanges(texts));
         }
+    }
+
+    /**
+     * Gives a directory the files of the topology as the console reads it, with the tags that they have. Only the stages of
+     * a plan with intermediate configurations do this.
+     */
+    static void write(Console console, String out, String file, String owner) throws OutputException, IOException {
+        ClusterModel cluster = TopologyLoader.read(console, file, null).backbone();
+        var directory = new OutputDirectory(Path.of(out).resolve(cluster.directory()), owner);
+        SortedMap<String, String> texts = compile(cluster, server -> true);
+        directory.findPartialChanges(texts).stream()
+                .filter(change -> change.kind() == FileChange.Kind.CHANGE && texts.containsKey(change.path()))
+                .forEach(change -> texts.put(change.path(), withCurrentTags(change)));
+        List<FileChange> changes = directory.findPartialChanges(texts);
+        if (!changes.isEmpty()) {
+            ConfigurationHistory.keepRunningBelow(
+                    directory.root().toAbsolutePath().normalize());
+            directory.apply(changes);
+        }
+    }
+
+    private static SortedMap<String, String> compile(ClusterModel cluster, Predicate<ServerModel> servers) {
+        var compiler = new ConfigCompiler(Resources.templates());
+        var texts = new TreeMap<String, String>();
+        Stream.concat(compiler.servers(cluster, servers).stream(), Stream.of(compiler.accounts(cluster)))
+                .forEach(f -> texts.put(f.path().substring(cluster.directory().length() + 1), f.text()));
+        return texts;
     }
 
     /** Plans write temporary tags into the compiled files, so other tags do not make a file outdated. */

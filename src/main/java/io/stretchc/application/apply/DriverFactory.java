@@ -104,12 +104,29 @@ record DriverFactory(
         console.say("Warning: " + Messages.toOneLine(message));
     }
 
+    /** A lab and a driver with hosts compile their own. */
+    boolean deploysCompiledFiles() {
+        return PlanGoal.of(plan).changesTopology()
+                && topology.localCluster().isEmpty()
+                && topology.hosts().isEmpty();
+    }
+
+    /** Gives the compiled files the configurations of a stage. */
+    void writeCompiledFiles(String file) throws ApplyFailure {
+        try {
+            CompiledFiles.write(console, options.out(), file, plan.topology().file());
+        } catch (OutputException | IOException e) {
+            throw ApplyFailure.stopped(
+                    Reason.COMPILED_FILES_OUTDATED,
+                    "cannot write the configurations of the stage\n\n%s",
+                    e.getMessage());
+        }
+    }
+
     /** Refuses to deploy compiled configurations that are older than the topology file. */
     void checkCompiledFilesAreCurrent(String file) throws ApplyFailure {
-        if (!PlanGoal.of(plan).changesTopology()
-                || topology.localCluster().isPresent()
-                || topology.hosts().isPresent()) {
-            return; // a lab and a driver with hosts compile their own
+        if (!deploysCompiledFiles()) {
+            return;
         }
         Set<ServerName> servers = plan.steps().stream()
                 .flatMap(s -> Stream.ofNullable(s.action().retaggedServer()))

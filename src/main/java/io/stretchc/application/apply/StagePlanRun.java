@@ -5,6 +5,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
@@ -36,7 +37,12 @@ public final class StagePlanRun {
     public record Whole(Console console, ApplyOptions options, String topology, String journal, Consent consent) {}
 
     public StagePlanRun(Whole whole, Stage stage, Plan stagePlan) {
-        console = stage.siteView() == null ? whole.console() : whole.console().withSiteView(stage.view());
+        Console ofSite =
+                stage.siteView() == null ? whole.console() : whole.console().withSiteView(stage.view());
+        IntermediateConfiguration intermediate = stagePlan.topology().endsIntermediates()
+                ? IntermediateConfiguration.NONE
+                : stagePlan.topology().intermediate();
+        console = intermediate == null ? ofSite : ofSite.withIntermediate(intermediate);
         plan = new ApplicablePlan.OfCluster(stagePlan, new PlanCodec().id(stagePlan), Comparisons.of(console), stage);
         journal = Path.of(whole.journal() + "." + stage.id());
         options = whole.options().forStage(plan, whole.topology(), journal.toString(), whole.consent());

@@ -34,7 +34,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,15 +94,22 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
         return plan(
                 topology,
                 Forecast.of(input),
-                (planner, previous) -> Stream.concat(planner.findLostServers(previous).stream(), offline.stream())
-                        .toList());
+                (planner, previous, scope) -> planner.planChange(
+                        previous,
+                        scope,
+                        restarts,
+                        Stream.concat(planner.findLostServers(previous).stream(), offline.stream())
+                                .toList()));
     }
 
     /** Plans the change for a cluster that has failed over from exactly these servers. */
     PlanResult planWithout(List<ServerName> lost, LiveTopology topology, Forecast forecast) {
         return forecast.hasDeclaredSettings()
                 ? new PlanResult.NothingToDo("An earlier stage applies the topology.")
-                : plan(topology, forecast, (planner, previous) -> lost);
+                : plan(
+                        topology,
+                        forecast,
+                        (planner, previous, scope) -> planner.planNextStage(previous, scope, restarts, lost));
     }
 
     /** Returns a phrase for each difference from the topology that these plans leave as it is. */
@@ -114,10 +120,11 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
                 .findUnplannedChanges(quiet.readPreviousConfiguration(topology, input.snapshot(), target), plans);
     }
 
-    private PlanResult plan(
-            LiveTopology topology,
-            Forecast forecast,
-            BiFunction<ChangePlanner, PreviousConfiguration, List<ServerName>> lostServers) {
+    private interface Planning {
+        ChangePlanner.Result plan(ChangePlanner planner, PreviousConfiguration previous, ChangeScope scope);
+    }
+
+    private PlanResult plan(LiveTopology topology, Forecast forecast, Planning planning) {
         PlanInput input = forecast.input();
         ResolvedTopology target = topology.withCurrentNames(input.snapshot()).topology();
         var scope = new ChangeScope(targets, input.snapshot(), target);
@@ -127,8 +134,7 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
         }
         PreviousConfiguration previous = readPreviousConfiguration(topology, input.snapshot(), target);
         ChangePlanner planner = plannerFor(console, topology, forecast, target);
-        ChangePlanner.Result result =
-                planner.planChange(previous, scope, restarts, lostServers.apply(planner, previous));
+        ChangePlanner.Result result = planning.plan(planner, previous, scope);
         if (forecast.plans().isEmpty()) {
             unseen = result.unseen();
         }

@@ -1,6 +1,7 @@
 package io.stretchc.application.session;
 
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitIndicator shows what the command is waiting for
  * @param podAccess keeps the command's port forwarding to pods
  * @param passwordRotations finds the passwords that servers still have during a rotation
- * @param siteView the cluster that topologies with mirrored clusters stand for; null for both
+ * @param view what topology files stand for
  */
 public record Console(
         PrintWriter out,
@@ -45,7 +46,7 @@ public record Console(
         WaitIndicator waitIndicator,
         PodAccess podAccess,
         PasswordRotations passwordRotations,
-        @Nullable SiteView siteView)
+        TopologyView view)
         implements ProgressListener {
     private static final int MAX_ANSWER_BYTES = 256;
     private static final int DEFAULT_COLUMNS = 80;
@@ -71,7 +72,7 @@ public record Console(
                 new WaitIndicator(out, err, terminal, clock),
                 new PodAccess(environment),
                 new PasswordRotations(environment),
-                null);
+                TopologyView.AS_DECLARED);
     }
 
     /** Starts a thread that keeps the wait indicator up to date, and returns this console. */
@@ -214,7 +215,7 @@ public record Console(
     /** Returns a console that writes to other streams, which are not terminals. */
     public Console withStreams(PrintWriter results, PrintWriter messages) {
         return new Console(results, messages, in, environment, Terminal.NONE, colour, localClusters, clock)
-                .withSiteView(siteView);
+                .withView(view);
     }
 
     public Console withoutColour() {
@@ -230,7 +231,7 @@ public record Console(
                 waitIndicator,
                 podAccess,
                 passwordRotations,
-                siteView);
+                view);
     }
 
     /** Adds variables that servers need and that follow from others, as if the operator had set them. */
@@ -257,11 +258,25 @@ public record Console(
                 waitIndicator,
                 podAccess,
                 passwordRotations,
-                siteView);
+                view);
     }
 
     /** Returns a console for which a topology with mirrored clusters is that of one site. */
-    public Console withSiteView(@Nullable SiteView view) {
+    public Console withSiteView(@Nullable SiteView site) {
+        return withView(new TopologyView(site, view.intermediate()));
+    }
+
+    /** Returns the cluster that topologies with mirrored clusters stand for; null for both. */
+    public @Nullable SiteView siteView() {
+        return view.site();
+    }
+
+    /** Returns a console for which a topology has the configurations of one stage. */
+    public Console withIntermediate(IntermediateConfiguration intermediate) {
+        return withView(new TopologyView(view.site(), intermediate));
+    }
+
+    private Console withView(TopologyView other) {
         return new Console(
                 out,
                 err,
@@ -274,6 +289,6 @@ public record Console(
                 waitIndicator,
                 podAccess,
                 passwordRotations,
-                view);
+                other);
     }
 }

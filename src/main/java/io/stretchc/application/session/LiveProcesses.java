@@ -70,13 +70,17 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
         var changes = new TreeMap<ServerName, List<ClassifiedChange>>();
         var loadedFiles = new ArrayList<ServerConf>();
         var inspected = new TreeSet<ServerName>();
+        var compiled = new TreeMap<ServerName, ConfBlock>();
         for (ServerModel model : target.backbone().servers()) {
             find(target, model, processes).ifPresent(running -> {
                 changes.put(
                         model.name(),
                         new ArrayList<>(Stream.concat(findVariables(running), findFiles(running))
                                 .toList()));
-                readLoaded(running).ifPresent(file -> {
+                readLoaded(running, Map.of())
+                        .filter(file -> isCompiled(running, file))
+                        .ifPresent(file -> compiled.put(model.name(), file.settings()));
+                readLoaded(running, console.environment()).ifPresent(file -> {
                     loadedFiles.add(file);
                     if (showsEverything(running, file)) {
                         inspected.add(model.name());
@@ -88,14 +92,17 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
                 .findManualEdits(comparison, snapshot, target)
                 .forEach((server, edits) -> changes.computeIfAbsent(server, key -> new ArrayList<>())
                         .addAll(edits));
-        return new InstalledState(List.of(), changes, List.of(), inspected);
+        return new InstalledState(List.of(), changes, List.of(), inspected, compiled);
+    }
+
+    private boolean isCompiled(Running running, ServerConf file) {
+        Fingerprints loaded = snapshot.loadedFilesOf(running.server().model().name());
+        return !loaded.isEmpty() && loaded.equals(file.fingerprints());
     }
 
     /** The topology only names its variables, so one that this command lacks has no value to differ from. */
     private boolean showsEverything(Running running, ServerConf file) {
-        Fingerprints loaded = snapshot.loadedFilesOf(running.server().model().name());
-        return !loaded.isEmpty()
-                && loaded.equals(file.fingerprints())
+        return isCompiled(running, file)
                 && (running.server().definesVariables()
                         || running.process().variables().keySet().containsAll(findComparedVariables(running)));
     }
@@ -216,13 +223,13 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
     }
 
     /** Returns the files as the server has loaded them, even if {@code compile} has replaced them since. */
-    private Optional<ServerConf> readLoaded(Running running) {
+    private Optional<ServerConf> readLoaded(Running running, Map<String, String> environment) {
         try {
             Optional<Contents> loaded = new ConfigurationHistory(running.file()).findAt(running.loaded());
             return loaded.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(ServerConf.of(
-                            running.file().toString(), parse(running.file(), loaded.get(), console.environment())));
+                    : Optional.of(
+                            ServerConf.of(running.file().toString(), parse(running.file(), loaded.get(), environment)));
         } catch (IOException | ConfException e) {
             return Optional.empty();
         }

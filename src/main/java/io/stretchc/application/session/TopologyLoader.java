@@ -4,6 +4,7 @@ import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.LinkVariables;
 import io.stretchc.importer.InputKind;
@@ -74,7 +75,7 @@ public final class TopologyLoader {
         InputKind kind = checked.failed() ? InputKindDetector.detect(file, text) : InputKind.TOPOLOGY;
         return kind.contradicts(InputKind.TOPOLOGY)
                 ? ofOtherKind(file, kind)
-                : new Loaded(source, selectSite(checked, console.siteView(), file));
+                : new Loaded(source, applyView(checked, console.view(), file));
     }
 
     /** Reads a topology with mirrored clusters as a whole. Returns empty for any other, and if a site is selected. */
@@ -86,6 +87,16 @@ public final class TopologyLoader {
         }
         CheckedTopology checked = load(console, file, null).checked();
         return checked.mirrored().map(topology -> new MirroredFile(file, checked.hash(), topology));
+    }
+
+    private static CheckedTopology applyView(CheckedTopology declared, TopologyView view, String file) {
+        CheckedTopology checked = selectSite(declared, view.site(), file);
+        IntermediateConfiguration intermediate = view.intermediate();
+        ResolvedTopology topology = checked.topology();
+        return intermediate == null || topology == null || checked.failed()
+                ? checked
+                : new CheckedTopology(
+                        intermediate.applyTo(topology), checked.document(), checked.diagnostics(), checked.accepted());
     }
 
     private static CheckedTopology selectSite(CheckedTopology checked, @Nullable SiteView view, String file) {

@@ -1,6 +1,7 @@
 package io.stretchc.change.baseline;
 
 import io.stretchc.change.diff.ClusterChanges;
+import io.stretchc.change.diff.IntermediateStages;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.StreamsAtRisk;
@@ -14,12 +15,15 @@ import io.stretchc.cluster.status.membership.MembershipView;
 import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.cluster.status.membership.RunningStandbys;
 import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
@@ -37,6 +41,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.simulate.Forecast;
+import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +56,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Find each server's difference, starting from the {@link PreviousConfiguration}.
- *   <li>Refuse changes that would delete streams, or that servers cannot take one at a time.
+ *   <li>Refuse changes that would delete streams. For those that servers cannot take one at a time, plan the first of the
+ *       {@link IntermediateStages} instead, or refuse them too.
  *   <li>Sort the servers into those that reload, restart, or only reload their routes.
  *   <li>Pass that to the {@link Planner} as a {@link Scenario.Converge}, which adds streams and membership.
  * </ol>
@@ -67,6 +73,12 @@ public final class ChangePlanner {
         ALL,
         /** As needed, and then the hosts of all running servers in the scope reboot. */
         HOSTS
+    }
+
+    /** Whether the plan may be one of several that take the servers to their declared configurations. */
+    private enum Staging {
+        NONE,
+        ALLOWED
     }
 
     /** Who provides the configuration files of the servers. */
@@ -106,6 +118,7 @@ public final class ChangePlanner {
     private final ResolvedTopology target;
     private final InstalledState installed;
     private final List<ServerName> standIns;
+    private final IntermediateServers intermediate;
     private final List<String> notices = new ArrayList<>();
 
     /**
@@ -124,6 +137,17 @@ public final class ChangePlanner {
             ResolvedTopology target,
             Hosting hosting,
             InstalledState installed) {
+        this(comparison, forecast, target, hosting, installed, IntermediateServers.after(forecast.plans(), target));
+    }
+
+    private ChangePlanner(
+            TopologyComparison comparison,
+            Forecast forecast,
+            ResolvedTopology target,
+            Hosting hosting,
+            InstalledState installed,
+            IntermediateServers intermediate) {
+        this.intermediate = intermediate;
         this.installed = installed;
         this.comparison = comparison;
         this.forecast = forecast;
@@ -141,6 +165,22 @@ public final class ChangePlanner {
      */
     public Result planChange(
             PreviousConfiguration previous, ChangeScope scope, Restarts restarts, List<ServerName> lost) {
+        return plan(previous, scope, restarts, lost, Staging.NONE);
+    }
+
+    /** Like {@link #planChange}, but may plan an intermediate configuration, after which further stages must follow. */
+    public Result planNextStage(
+            PreviousConfiguration previous, ChangeScope scope, Restarts restarts, List<ServerName> lost) {
+        boolean isPlain = scope.isWholeCluster() && restarts == Restarts.AS_NEEDED;
+        return plan(previous, scope, restarts, lost, isPlain ? Staging.ALLOWED : Staging.NONE);
+    }
+
+    private Result plan(
+            PreviousConfiguration previous,
+            ChangeScope scope,
+            Restarts restarts,
+            List<ServerName> lost,
+            Staging staging) {
         List<ServerName> removed = Lists.without(lost, standIns);
         var baseline = new ServerBaseline(comparison, snapshot, target);
         ResolvedTopology previousTopology = topologyOf(previous);
@@ -159,7 +199,9 @@ public final class ChangePlanner {
         List<ServerChange> edited = previous instanceof PreviousConfiguration.Unknown
                 ? differences.servers()
                 : installed.addManualEdits(differences.servers(), comparison, snapshot, target);
-        List<ServerChange> allChanges = installed.addSecretChanges(edited, comparison, target).stream()
+        List<ServerChange> withSecrets =
+                installed.addSecretChanges(installed.addRouteSecurity(edited, comparison, target), comparison, target);
+        List<ServerChange> allChanges = intermediate.correct(withSecrets, comparison, target).stream()
                 .filter(change -> !removed.contains(change.name()) && !isMadeByEarlierStage(change))
                 .toList();
         var reloads = new InsufficientReloads(target, snapshot, compileAccounts());
@@ -173,22 +215,28 @@ public final class ChangePlanner {
 
                     To restart only the servers, run `stretchc plan --restart TOPOLOGY`."""))));
         }
-        List<Refusal> refusals = findRefusals(changes);
+        IntermediateStages.Result way = findWay(changes, previousTopology, staging, lost);
+        List<Refusal> refusals = findRefusals(changes, way.obstacles());
         if (!refusals.isEmpty()) {
             return resultOf(new PlanResult.Refused(refusals));
         }
+        if (!way.stages().isEmpty()) {
+            return planIntermediate(way.stages().get(0), previous);
+        }
         Scenario.Converge scenario =
                 buildScenario(changes, differences, scope, restarts).withLostServers(lost);
-        List<ObservedConfiguration> observed =
-                hosting == Hosting.LOCAL ? List.of() : baseline.observedConfigurations(scenario.reconfigured());
+        List<ObservedConfiguration> observed = hosting == Hosting.LOCAL
+                ? List.of()
+                : baseline.observedConfigurations(Lists.without(scenario.reconfigured(), forecast.configuredServers()));
         PlanResult result = Planner.plan(
-                input,
+                endsIntermediates() ? input.endingIntermediates() : input,
                 scenario.expecting(observed)
                         .withConfigurationChanges(findConfigurationChanges(changes, observed, previousTopology)));
         if (result instanceof PlanResult.Planned found) {
             notices.addAll(reloads.notices());
             result = reloads.describeUnchecked(scenario.reload().stream()
-                            .filter(server -> baseline.restsOnReport(server, previous))
+                            .filter(server ->
+                                    baseline.restsOnReport(server, previous) && !intermediate.contains(server))
                             .toList())
                     .map(found::withWarning)
                     .orElse(found);
@@ -214,13 +262,77 @@ public final class ChangePlanner {
         return resultOf(result);
     }
 
+    private boolean endsIntermediates() {
+        return input.source().intermediate() == null
+                && forecast.plans().stream().anyMatch(Plan::hasIntermediateConfiguration);
+    }
+
+    private IntermediateStages.Result findWay(
+            List<ServerChange> changes, @Nullable ResolvedTopology previous, Staging staging, List<ServerName> lost) {
+        Optional<String> obstacle =
+                staging == Staging.NONE ? Optional.of("only plain `plan` has them") : findObstacleToStages(lost);
+        var stages = new IntermediateStages(comparison, target, previous, this::findReportedRoutes);
+        return obstacle.map(cause -> stages.refuse(changes, cause)).orElseGet(() -> stages.derive(changes));
+    }
+
+    /** Any other stage that starts or configures a server would give it the declared configuration too early. */
+    private Optional<String> findObstacleToStages(List<ServerName> lost) {
+        List<ServerName> declared = ServerModel.names(target.backbone().servers());
+        List<ServerName> running =
+                snapshot.ownClusterServers().stream().map(ServerState::name).toList();
+        boolean isComplete = lost.isEmpty()
+                && standIns.isEmpty()
+                && forecast.configuredServers().stream().allMatch(intermediate::contains)
+                && new TreeSet<>(declared).equals(new TreeSet<>(running));
+        if (!isComplete) {
+            return Optional.of("other servers run than the declared ones");
+        }
+        return ClusterDiagnosis.findPendingUpgrade(input).map(version -> "the nats-server version changes too");
+    }
+
+    private Optional<List<String>> findReportedRoutes(ServerName server) {
+        return snapshot.server(server)
+                .map(state -> state.live().settings())
+                .map(settings ->
+                        ServerConf.fromReport(StreamRequest.settings(settings)).routes());
+    }
+
+    /** Plans a stage for its servers alone. If they have its configuration already, plans the next one. */
+    private Result planIntermediate(IntermediateStages.Stage stage, PreviousConfiguration previous) {
+        IntermediateConfiguration configuration = stage.configuration();
+        ResolvedTopology interim = configuration.applyTo(target);
+        Result result = new ChangePlanner(
+                        comparison, forecast.with(input.with(configuration)), interim, hosting, installed, intermediate)
+                .planChange(previous, ChangeScope.of(stage.servers()), Restarts.AS_NEEDED, List.of());
+        if (result.plan() instanceof PlanResult.Refused) {
+            return result;
+        }
+        if (result.plan() instanceof PlanResult.Planned planned
+                && planned.plan().steps().stream()
+                        .anyMatch(step -> step.action().is(Trait.CONFIGURES_SERVER))) {
+            // What blocks a later stage, such as a stream that must be replaced, comes before the first.
+            Result next = new ChangePlanner(comparison, forecast.after(planned.plan()), target, hosting, installed)
+                    .planNextStage(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, List.of());
+            if (next.plan() instanceof PlanResult.Refused) {
+                return next;
+            }
+            boolean hasTls = interim.backbone().tls().forKind("cluster") != null;
+            return new Result(
+                    configuration.opensRoutes() ? planned.withWarning(new ServerWarning.RoutesOpen(hasTls)) : planned,
+                    result.notices(),
+                    List.of());
+        }
+        return new ChangePlanner(comparison, forecast, target, hosting, installed, intermediate.after(stage))
+                .planNextStage(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, List.of());
+    }
+
     /** An earlier stage may have given a server its compiled configuration, or the tags that alone differed. */
     private boolean isMadeByEarlierStage(ServerChange change) {
         boolean changesOnlyTags = change.effect() == Effect.RELOAD
                 && !change.accountsChange()
                 && change.settings().stream()
                         .allMatch(setting -> setting.change().kind().equals("server_tags"));
-        return forecast.configuredServers().contains(change.name())
+        return (forecast.configuredServers().contains(change.name()) && !intermediate.contains(change.name()))
                 || (changesOnlyTags
                         && !forecast.plans().isEmpty()
                         && !retaggedServers().contains(change.name()));
@@ -507,7 +619,7 @@ public final class ChangePlanner {
                 .toList();
     }
 
-    private List<Refusal> findRefusals(List<ServerChange> changes) {
+    private List<Refusal> findRefusals(List<ServerChange> changes, List<Warning> ofRoutes) {
         List<Warning> reassigned = ClusterChanges.findReassignedServers(snapshot, target);
         if (!reassigned.isEmpty()) {
             return reassigned.stream()
@@ -520,9 +632,10 @@ public final class ChangePlanner {
                     .map(risk -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, risk.sentence(), risk.remedy()))
                     .toList();
         }
-        var obstacles = new ArrayList<>(comparison.findRolloutObstacles(changes, target).stream()
-                .map(Warning::text)
-                .toList());
+        var obstacles = new ArrayList<>(
+                Stream.concat(ofRoutes.stream(), comparison.findEncryptionObstacles(changes, target).stream())
+                        .map(Warning::text)
+                        .toList());
         for (ServerChange change : changes) {
             change.sharesAddressWith()
                     .filter(former -> snapshot.server(former).isPresent())

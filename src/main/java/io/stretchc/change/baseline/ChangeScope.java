@@ -27,6 +27,15 @@ public final class ChangeScope {
         targets.forEach(target -> add(target, snapshot, topology));
     }
 
+    private ChangeScope() {}
+
+    /** Returns the scope with these servers; the whole cluster without any. */
+    static ChangeScope of(List<ServerName> servers) {
+        var scope = new ChangeScope();
+        scope.servers.addAll(servers);
+        return scope;
+    }
+
     private void add(String target, ClusterSnapshot snapshot, ResolvedTopology topology) {
         var named = new ArrayList<>(topology.backbone().resolveServerOrSite(target));
         snapshot.servers().stream()
@@ -65,7 +74,11 @@ public final class ChangeScope {
     }
 
     boolean includes(ServerName server) {
-        return (servers.isEmpty() && streams.isEmpty()) || servers.contains(server);
+        return isWholeCluster() || servers.contains(server);
+    }
+
+    boolean isWholeCluster() {
+        return servers.isEmpty() && streams.isEmpty();
     }
 
     List<ServerName> filter(List<ServerName> names) {

@@ -5,6 +5,7 @@ import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
@@ -24,12 +25,14 @@ import java.util.stream.Collectors;
  * @param secretChanges the variables and files whose content differs on this machine, by server
  * @param undeclared the running servers that the topology no longer has
  * @param inspected the servers whose files and variables were both read
+ * @param loaded the compiled files that local processes have loaded, without the values of variables
  */
 public record InstalledState(
         List<ServerConf> files,
         Map<ServerName, List<ServerChange.ClassifiedChange>> secretChanges,
         List<Scenario.Former> undeclared,
-        Set<ServerName> inspected) {
+        Set<ServerName> inspected,
+        Map<ServerName, ConfBlock> loaded) {
     /** For a driver that cannot inspect hosts. */
     public static final InstalledState UNKNOWN = new InstalledState(List.of(), Map.of(), List.of());
 
@@ -42,7 +45,21 @@ public record InstalledState(
                 files,
                 secretChanges,
                 undeclared,
-                files.stream().map(file -> new ServerName(file.name())).collect(Collectors.toSet()));
+                files.stream().map(file -> new ServerName(file.name())).collect(Collectors.toSet()),
+                Map.of());
+    }
+
+    /** Names the changes of the route credentials and TLS, which decide the order of a rollout. */
+    List<ServerChange> addRouteSecurity(
+            List<ServerChange> changes, TopologyComparison comparison, ResolvedTopology target) {
+        return changes.stream()
+                .map(change -> {
+                    ConfBlock before = loaded.get(change.name());
+                    return before == null || change.effect() != ServerChange.Effect.RESTART
+                            ? change
+                            : comparison.addRouteSecurity(change, before, target);
+                })
+                .toList();
     }
 
     /** Returns the servers on which a manual edit or another secret would be missed: no digest and no host shows it. */

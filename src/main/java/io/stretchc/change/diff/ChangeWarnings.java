@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,12 +40,13 @@ final class ChangeWarnings {
     private ChangeWarnings() {}
 
     static List<Warning> of(
-            MeasuredEffects effects,
+            TopologyComparison comparison,
             ResolvedTopology before,
             ResolvedTopology after,
             List<ServerChange> servers,
             List<TopologyDiff.Accounts> accounts,
             List<StreamChange> streams) {
+        MeasuredEffects effects = comparison.effectsOn(after);
         var collector = new ChangeWarnings();
         after.clusters()
                 .forEach(cluster -> collector.warnings.addAll(EncryptionChanges.warnings(effects, cluster, servers)));
@@ -52,9 +54,8 @@ final class ChangeWarnings {
         collector.warnings.addAll(ClusterChanges.warnings(before, after));
         collector.checkClusterSettings(before, after);
         collector.checkMembership(servers);
-        new StagedChanges(effects, after.backbone(), servers)
-                .warnings()
-                .forEach(obstacle -> collector.add(RefusedChange.of(obstacle)));
+        collector.checkStages(
+                new IntermediateStages(comparison, after, before, server -> Optional.empty()).derive(servers), after);
         after.leafClusters()
                 .forEach(cluster -> collector.warnings.addAll(new StagedChanges(effects, cluster, servers).warnings()));
         collector.checkSharedAddresses(servers, after.backbone());
@@ -84,6 +85,15 @@ final class ChangeWarnings {
         collector.checkStreams(streams);
         collector.checkInterest(streams, after);
         return collector.warnings;
+    }
+
+    private void checkStages(IntermediateStages.Result way, ResolvedTopology after) {
+        way.obstacles().forEach(obstacle -> add(RefusedChange.of(obstacle)));
+        if (!way.stages().isEmpty()) {
+            ClusterModel first =
+                    way.stages().get(0).configuration().applyTo(after).backbone();
+            add(new RouteWarning.StagesNeeded(way.stages(), first.tls().forKind("cluster") != null));
+        }
     }
 
     /** A replacement in the next generation has the address of a server that is gone. */

@@ -3,6 +3,7 @@ package io.stretchc.change.diff;
 import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import java.util.List;
 
 /** A change of the routes that would partition the servers. */
@@ -12,8 +13,47 @@ public sealed interface RouteWarning extends Warning {
         return Kind.ROUTES;
     }
 
+    /** Says for each change that {@link IntermediateStages} knows why they are impossible here. */
+    static List<Warning> withoutStages(List<Warning> obstacles, String cause) {
+        return obstacles.stream()
+                .map(obstacle -> obstacle instanceof HasStages change ? new StagesImpossible(change, cause) : obstacle)
+                .toList();
+    }
+
+    /** A change that a plan makes through intermediate configurations. Its text is for the cases in which none can. */
+    sealed interface HasStages extends RouteWarning {}
+
+    /** The intermediate configurations of a change cannot be derived. */
+    record StagesImpossible(HasStages change, String cause) implements RouteWarning {
+        @Override
+        public String text() {
+            return change.text() + " No plan has these stages, because " + cause + ".";
+        }
+    }
+
+    /** The plan has intermediate configurations. */
+    record StagesNeeded(List<IntermediateStages.Stage> stages, boolean hasTls) implements RouteWarning {
+        @Override
+        public String text() {
+            var text = new StringBuilder("The plan changes the servers in " + (stages.size() + 1) + " stages:");
+            for (int i = 0; i < stages.size(); i++) {
+                IntermediateStages.Stage stage = stages.get(i);
+                text.append(Messages.format(
+                        " %s. %s %s;",
+                        i + 1,
+                        Messages.formatCount(stage.servers().size(), "server"),
+                        stage.configuration().describe()));
+            }
+            text.append(" ").append(stages.size() + 1).append(". the topology as declared.");
+            if (stages.stream().anyMatch(stage -> stage.configuration().opensRoutes())) {
+                text.append(" ").append(new ServerWarning.RoutesOpen(hasTls).text());
+            }
+            return text.toString();
+        }
+    }
+
     /** The credentials of the routes are replaced in one step. */
-    record RouteCredentialsChanged() implements RouteWarning {
+    record RouteCredentialsChanged() implements HasStages {
         @Override
         public String text() {
             return Messages.joinLines("""
@@ -24,7 +64,7 @@ public sealed interface RouteWarning extends Warning {
     }
 
     /** Route authorization is added or removed, while the servers list only seed routes. */
-    record RouteAuthorizationWithSeeds() implements RouteWarning {
+    record RouteAuthorizationWithSeeds() implements HasStages {
         @Override
         public String text() {
             return Messages.joinLines("""
@@ -46,7 +86,7 @@ public sealed interface RouteWarning extends Warning {
     }
 
     /** TLS of the routes is switched on or off while servers restart. */
-    record RouteTlsSwitched() implements RouteWarning {
+    record RouteTlsSwitched() implements HasStages {
         @Override
         public String text() {
             return Messages.joinLines("""
@@ -67,7 +107,7 @@ public sealed interface RouteWarning extends Warning {
     }
 
     /** These servers get new route addresses, and so do all that they list. */
-    record RouteAddressesChanged(List<ServerName> servers) implements RouteWarning {
+    record RouteAddressesChanged(List<ServerName> servers) implements HasStages {
         @Override
         public String text() {
             return Messages.format("""

@@ -4,31 +4,40 @@ import static io.stretchc.release.ChangeEffects.Effect.STAGED;
 
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
+import io.stretchc.change.diff.ServerChange.ReloadGap;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Setting;
+import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the changes that servers cannot take one at a time, and the stages in which they can. The table says which
- * changes these are. One without stages of its own needs an outage.
+ * Finds the changes that servers cannot take one at a time. The table says which changes these are. One for which
+ * {@link IntermediateStages} has no stages needs an outage.
  */
 final class StagedChanges {
     private static final String ROUTE_ADDRESS = "cluster.listen";
+    private static final Set<String> ANY_HOST = Set.of("", "0.0.0.0", "::");
+    private static final String AUTHORIZATION = "cluster.authorization";
     private static final String ROUTE_PASSWORD = "cluster.authorization.password";
     private static final Set<String> ROUTE_CREDENTIALS = Set.of("cluster.authorization.user", ROUTE_PASSWORD);
+    static final String ROUTE_TLS = "cluster.tls";
     private static final String ROUTE_CA = "cluster.tls.ca_file" + ChangedKeys.WITH_CERTIFICATE;
     private static final String GATEWAY = "gateway.";
     private static final String GATEWAY_PASSWORD = "gateway.authorization.password";
@@ -60,7 +69,7 @@ final class StagedChanges {
             warnings.add(new RouteWarning.RouteCertificatesChanged());
         }
         SortedSet<String> reloadOnly = findChangesThatARestartBreaks();
-        if (reloadOnly.remove("cluster.tls")) {
+        if (reloadOnly.remove(ROUTE_TLS)) {
             warnings.add(new RouteWarning.RouteTlsSwitched());
         }
         if (!reloadOnly.isEmpty()) {
@@ -82,14 +91,84 @@ final class StagedChanges {
 
     /** On only some hosts, a new value of the variable repairs their copy of it. */
     private boolean changesRoutePasswordValue() {
-        long affected = servers.stream()
-                .filter(change -> !change.changesSetting("cluster.authorization"))
-                .filter(change -> RouteAuthorization.findPasswordVariable(modelOf(change))
+        long affected = servers.stream().filter(this::changesPasswordVariable).count();
+        long open = changesOf(AUTHORIZATION)
+                .filter(change -> change.how() == How.ADDED)
+                .count();
+        return affected > 0
+                && affected + open == cluster.servers().size()
+                && cluster.servers().size() > 1
+                && effects.is(STAGED, ROUTE_PASSWORD, How.CHANGED);
+    }
+
+    private boolean changesPasswordVariable(ServerChange change) {
+        return !change.changesSetting(AUTHORIZATION)
+                && RouteAuthorization.findPasswordVariable(modelOf(change))
                         .map(SettingChange::nameOfVariable)
                         .filter(change::changesSetting)
-                        .isPresent())
-                .count();
-        return affected > 1 && affected == cluster.servers().size() && effects.is(STAGED, ROUTE_PASSWORD, How.CHANGED);
+                        .isPresent();
+    }
+
+    /** Adds how two configurations differ in what both ends of a route must share, unless the change has that already. */
+    static ServerChange addRouteSecurity(ServerChange change, ConfBlock before, ConfBlock after) {
+        Set<String> known = change.settings().stream()
+                .flatMap(setting -> setting.keys().stream())
+                .map(ChangedKey::key)
+                .collect(Collectors.toSet());
+        var verdict = ReloadTable.Verdict.restart("the server has loaded another file");
+        return change.withSettings(new ChangedKeys(ConfNormalizer.normalize(before), ConfNormalizer.normalize(after))
+                .within("cluster").stream()
+                        .filter(key -> Set.of(AUTHORIZATION, ROUTE_TLS).contains(key.key())
+                                || (key.how() == How.CHANGED
+                                        && (ROUTE_CREDENTIALS.contains(key.key())
+                                                || key.key().equals(ROUTE_CA))))
+                        .filter(key -> !known.contains(key.key()))
+                        .map(key -> new ClassifiedChange(withoutValues(key), verdict, ReloadGap.NONE, List.of(key)))
+                        .toList());
+    }
+
+    private static SettingChange withoutValues(ChangedKey key) {
+        return key.how() == How.CHANGED
+                ? SettingChange.changed(key.name(), "(as loaded)", "(as declared)")
+                : new SettingChange(key.name(), key.name(), key.how(), "", "");
+    }
+
+    /** Returns the servers that require route credentials which the topology replaces or removes. */
+    List<ServerName> findServersWithOtherCredentials() {
+        boolean changesValue = changesRoutePasswordValue();
+        return servers.stream()
+                .filter(change -> (changesValue && changesPasswordVariable(change))
+                        || change.settings().stream()
+                                .flatMap(setting -> setting.keys().stream())
+                                .filter(key -> key.how() != How.ADDED)
+                                .anyMatch(key -> ROUTE_CREDENTIALS.contains(key.key())
+                                        || key.key().equals(AUTHORIZATION)))
+                .map(ServerChange::name)
+                .toList();
+    }
+
+    /** Returns the route addresses that servers give up. */
+    SortedMap<ServerName, HostPort> findFormerAddresses() {
+        var addresses = new TreeMap<ServerName, HostPort>();
+        for (ServerChange change : servers) {
+            findListenChange(change).filter(listen -> movesRoutes(change)).ifPresent(listen -> {
+                String host = HostPort.parseHost(listen.before());
+                ServerModel server = modelOf(change);
+                boolean keepsHost = ANY_HOST.contains(host) || host.equals(HostPort.parseHost(listen.after()));
+                Long port = HostPort.parsePort(listen.before());
+                if (port != null) {
+                    addresses.put(change.name(), new HostPort(keepsHost ? server.host() : host, port.intValue()));
+                }
+            });
+        }
+        return addresses;
+    }
+
+    private static Optional<SettingChange> findListenChange(ServerChange change) {
+        return change.settings().stream()
+                .map(ClassifiedChange::change)
+                .filter(setting -> setting.kind().equals(ROUTE_ADDRESS))
+                .findFirst();
     }
 
     /** A reload keeps the routes open, whereas a restarted server must agree with the others on their settings. */
@@ -105,7 +184,7 @@ final class StagedChanges {
 
     private boolean switchesRouteAuthorizationWithSeeds() {
         return cluster.routes().size() < cluster.servers().size()
-                && changesOf("cluster.authorization")
+                && changesOf(AUTHORIZATION)
                         .anyMatch(change -> effects.is(STAGED, "cluster.authorization[with_seeds]", change.how()));
     }
 
@@ -135,9 +214,7 @@ final class StagedChanges {
         String address = modelOf(change).routeAddress().toString();
         boolean isNewlyListed =
                 changesOf("cluster.routes").anyMatch(urls -> urls.after().contains(address));
-        return change.settings().stream()
-                .map(ClassifiedChange::change)
-                .filter(setting -> setting.kind().equals(ROUTE_ADDRESS))
+        return findListenChange(change).stream()
                 .anyMatch(listen -> isNewlyListed || !portOf(listen.before()).equals(portOf(listen.after())));
     }
 

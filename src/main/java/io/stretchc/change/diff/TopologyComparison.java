@@ -4,6 +4,8 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -16,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,7 @@ public record TopologyComparison(
             }
         }
         List<StreamChange> streams = new StreamComparison(before, after, snapshot).streams();
-        var warnings = new ArrayList<>(ChangeWarnings.of(effectsOn(after), before, after, servers, accounts, streams));
+        var warnings = new ArrayList<>(ChangeWarnings.of(this, before, after, servers, accounts, streams));
         new ForeseenRefusals(before, after, snapshot)
                 .find()
                 .forEach(refusal -> warnings.add(RefusedChange.of(refusal)));
@@ -105,6 +106,13 @@ public record TopologyComparison(
         return new ConfComparison(compiler, reloads, environment).installedServers(running, after);
     }
 
+    /** Adds to the change of a server how the route credentials and TLS in the file that it has loaded differ. */
+    public ServerChange addRouteSecurity(ServerChange change, ConfBlock loaded, ResolvedTopology after) {
+        String text = compiler.texts(after.backbone(), server -> server.name().equals(change.name()))
+                .get(change.name());
+        return text == null ? change : StagedChanges.addRouteSecurity(change, loaded, SettingChanges.read(text, ""));
+    }
+
     /** Compares the accounts of the backbone only. */
     public TopologyDiff.Accounts accounts(ResolvedTopology before, ResolvedTopology after) {
         var comparison = ServerComparison.forRollout(compiler, reloads, before.backbone(), after.backbone());
@@ -131,13 +139,9 @@ public record TopologyComparison(
         return new MeasuredEffects(reloads.effects(), topology.backbone().version());
     }
 
-    /** Returns why the servers of the backbone cannot take these changes one at a time; empty if they can. */
-    public List<Warning> findRolloutObstacles(List<ServerChange> servers, ResolvedTopology after) {
-        MeasuredEffects effects = effectsOn(after);
-        return Stream.concat(
-                        new StagedChanges(effects, after.backbone(), servers).warnings().stream(),
-                        EncryptionChanges.warnings(effects, after.backbone(), servers).stream())
-                .toList();
+    /** Returns why servers of the backbone could not read their stores after these changes; empty if they can. */
+    public List<Warning> findEncryptionObstacles(List<ServerChange> servers, ResolvedTopology after) {
+        return EncryptionChanges.warnings(effectsOn(after), after.backbone(), servers);
     }
 
     /** Compares the observed servers of the backbone with a topology. */

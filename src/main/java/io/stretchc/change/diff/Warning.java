@@ -54,7 +54,7 @@ public sealed interface Warning extends Issue
         RELEASE,
         @JsonProperty("membership")
         MEMBERSHIP,
-        /** Servers with the old and the new settings would refuse each other's routes, so no plan makes the change. */
+        /** Servers with the old and the new settings would not work together, so the change needs stages or an outage. */
         @JsonProperty("routes")
         ROUTES,
         @JsonProperty("addresses")

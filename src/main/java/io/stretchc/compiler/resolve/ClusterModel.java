@@ -354,6 +354,25 @@ public record ClusterModel(
                 isMirroredSite);
     }
 
+    ClusterModel withRoutes(List<MemberCluster> otherMembers, Tls otherTls) {
+        return new ClusterModel(
+                name,
+                domain,
+                version,
+                uniqueTag,
+                directory,
+                servers,
+                standbys,
+                otherMembers,
+                access,
+                leafAccount,
+                gateway,
+                otherTls,
+                remotes,
+                path,
+                isMirroredSite);
+    }
+
     ClusterModel withServers(List<ServerModel> otherServers, List<ServerModel> otherStandbys) {
         return new ClusterModel(
                 name,

@@ -78,6 +78,10 @@ public record AccountSpec(
                 name, system, jetstream, newUsers, defaultPermissions, exports, imports, mappings, newExtra);
     }
 
+    public AccountSpec withImports(List<Import> others) {
+        return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, others, mappings, extra);
+    }
+
     /**
      * One destination of a subject mapping.
      *

@@ -90,6 +90,13 @@ public sealed interface Setting {
             return list(name).stream().filter(type::isInstance).map(type::cast);
         }
 
+        /** Returns this block without the settings that have these names, which are in lower case. */
+        public Block without(List<String> names) {
+            return new Block(entries.stream()
+                    .filter(entry -> !names.contains(entry.name().toLowerCase(Locale.ROOT)))
+                    .toList());
+        }
+
         /** Merges this block over another. Nested blocks on both sides are merged; otherwise this side wins. */
         public Block mergeOver(Block base) {
             var merged = new ArrayList<Entry>();

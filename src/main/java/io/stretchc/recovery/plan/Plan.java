@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -311,6 +312,11 @@ public record Plan(
         return pointOfNoReturn != null && step.id().text().equals(pointOfNoReturn.text());
     }
 
+    /** Returns whether servers get other configurations than the declared ones, so that another stage must follow. */
+    public boolean hasIntermediateConfiguration() {
+        return topology.intermediate() != null;
+    }
+
     /** Returns whether the plan has no steps. */
     public boolean isEmpty() {
         return steps.isEmpty();
@@ -455,16 +461,34 @@ public record Plan(
      * @param hash the hash of its content, without comments and layout
      * @param laterNames the servers that were at a later generation than the file declares; the plan reads the file
      *     as if it declared those
+     * @param intermediate how the configurations of this stage differ from the file; null if they do not
+     * @param endsIntermediates whether earlier stages have given the servers such configurations, and this one the declared ones
      */
     public record Source(
             @JsonProperty("file") String file,
             @JsonProperty("hash") @Stored(mayBeEmpty = true) String hash,
 
             @JsonProperty("later_names") @Stored(optional = true)
-            List<ServerName> laterNames) {
+            List<ServerName> laterNames,
+
+            @JsonProperty("intermediate") @Stored(optional = true) @Nullable
+            IntermediateConfiguration intermediate,
+
+            @JsonProperty("ends_intermediates") @Stored(optional = true)
+            boolean endsIntermediates) {
+        /** A file whose configurations the servers get. */
+        public Source(String file, String hash, List<ServerName> laterNames) {
+            this(file, hash, laterNames, null, /* endsIntermediates= */ false);
+        }
+
         /** A file whose generations are those of the cluster. */
         public Source(String file, String hash) {
             this(file, hash, List.of());
+        }
+
+        /** Returns a phrase for the intermediate configuration; null if there is none. */
+        public @Nullable String describeIntermediate() {
+            return intermediate == null ? null : intermediate.describe();
         }
     }
 }

@@ -6,6 +6,7 @@ import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.cluster.status.membership.RunningStandbys;
 import io.stretchc.compiler.check.DerivedStandbys;
 import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.SiteName;
@@ -142,6 +143,36 @@ public record PlanInput(
     /** Returns this input with running replacements declared in the place of the servers that they replaced. */
     public PlanInput withRunningReplacements() {
         return with(ReplacementResolver.of(topology, snapshot).topology());
+    }
+
+    /** Returns the input of a stage in which servers get an intermediate configuration. */
+    public PlanInput with(IntermediateConfiguration intermediate) {
+        return with(intermediate.applyTo(topology))
+                .with(new Plan.Source(
+                        source.file(),
+                        source.hash(),
+                        source.laterNames(),
+                        intermediate,
+                        /* endsIntermediates= */ false));
+    }
+
+    /** Returns the input of the stage that follows the last intermediate configuration. */
+    public PlanInput endingIntermediates() {
+        return with(new Plan.Source(
+                source.file(), source.hash(), source.laterNames(), null, /* endsIntermediates= */ true));
+    }
+
+    private PlanInput with(Plan.Source other) {
+        return new PlanInput(
+                topology,
+                other,
+                snapshot,
+                fingerprint,
+                technique,
+                backups,
+                unusableBackupReasons,
+                accountsWithoutCredentials,
+                earlierSnapshot);
     }
 
     private PlanInput with(ResolvedTopology other) {

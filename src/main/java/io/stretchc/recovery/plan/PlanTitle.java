@@ -38,6 +38,10 @@ final class PlanTitle {
             return "Delete store backups and old stores";
         }
         Scenario scenario = plan.scenario();
+        if (plan.hasIntermediateConfiguration()) {
+            return new PlanTitle(plan).listChanges().orElse("Configure the servers") + " "
+                    + plan.topology().describeIntermediate();
+        }
         if (scenario.changesTopology()) {
             return new PlanTitle(plan).listChanges().orElseGet(scenario::title);
         }

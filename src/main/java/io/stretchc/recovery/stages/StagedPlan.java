@@ -79,7 +79,7 @@ public record StagedPlan(
         return new StagedPlan(
                 Operation.CONVERGE,
                 cluster,
-                topology,
+                new Plan.Source(topology.file(), topology.hash(), topology.laterNames()),
                 /* roles= */ null,
                 /* lostSite= */ null,
                 List.of(),

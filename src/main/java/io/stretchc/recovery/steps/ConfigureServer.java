@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param tags all tags that the server has afterwards: those of the topology, and former ones that streams still need
  * @param restart whether the server is restarted with its store. If false, its version can reload all changed settings
  * @param role {@link Role#STAND_IN} for a stand-in, which has the name of a lost server; null for any other server
+ * @param intermediate a phrase for how the configuration of this stage differs from the topology; null if it does not
  */
 @JsonTypeName("configure_server")
 public record ConfigureServer(
@@ -35,8 +36,16 @@ public record ConfigureServer(
         @JsonProperty("restart") boolean restart,
 
         @JsonProperty("role") @Stored(optional = true) @Nullable
-        Role role)
+        Role role,
+
+        @JsonProperty("intermediate") @Stored(optional = true) @Nullable
+        String intermediate)
         implements Action.OnServer {
+    /** Creates the action for the declared configuration. */
+    public ConfigureServer(ServerName server, List<String> tags, boolean restart, @Nullable Role role) {
+        this(server, tags, restart, role, null);
+    }
+
     /** Creates the action for a regular server. */
     public ConfigureServer(ServerName server, List<String> tags, boolean restart) {
         this(server, tags, restart, null);
@@ -55,7 +64,8 @@ public record ConfigureServer(
     @Override
     public String title() {
         String subject = NameLists.describeServer(Objects.requireNonNullElse(role, Role.SERVER), server);
-        return (restart ? "Restart " : "Reload ") + subject + " with its new configuration";
+        return (restart ? "Restart " : "Reload ") + subject + " "
+                + Objects.requireNonNullElse(intermediate, "with its new configuration");
     }
 
     @Override

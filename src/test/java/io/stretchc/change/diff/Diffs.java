@@ -5,6 +5,7 @@ import io.stretchc.change.survival.SiteLossTables;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.release.ReloadTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,9 @@ public final class Diffs {
     private Diffs() {}
 
     static List<Warning> obstacles(List<ServerChange> changes, ResolvedTopology after) {
-        return comparison().findRolloutObstacles(changes, after);
+        return Lists.concat(
+                new StagedChanges(comparison().effectsOn(after), after.backbone(), changes).warnings(),
+                comparison().findEncryptionObstacles(changes, after));
     }
 
     /** Compares two topologies given as text. */

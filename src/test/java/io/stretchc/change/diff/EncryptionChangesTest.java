@@ -59,7 +59,7 @@ class EncryptionChangesTest {
                 Diffs.comparison().survival(),
                 name -> "b");
 
-        assertThat(comparison.findRolloutObstacles(comparison.servers(world.snapshot(), topology), topology))
+        assertThat(comparison.findEncryptionObstacles(comparison.servers(world.snapshot(), topology), topology))
                 .containsExactly(new IncompleteComparison.EncryptionKeyUnverified(List.of(new ServerName("a1"))));
     }
 

@@ -68,12 +68,13 @@ class TopologyComparisonTest {
     }
 
     @Test
-    void changingRouteCredentialsOrTlsInOneStepIsRefused() {
+    void changingRouteCredentialsOrTlsNeedsStages() {
         String credentials = "defaults:\n  extra: { cluster: { authorization: { user: a, password: { env: P } } } }";
         String tls = "tls: { cluster: { cert_file: a.crt, key_file: a.key, ca_file: ca.crt } }\nsites:";
 
         assertThat(routeWarnings("defaults:", credentials, "user: a", "user: b"))
-                .containsExactly(RefusedChange.of(new RouteWarning.RouteCredentialsChanged()));
+                .singleElement()
+                .isInstanceOf(RouteWarning.StagesNeeded.class);
         assertThat(routeWarnings(
                         "sites:", tls, "a.crt, key_file: a.key, ca_file: ca.crt", "b.crt, key_file: b.key, ca_file: b"))
                 .containsExactly(RefusedChange.of(new RouteWarning.RouteCertificatesChanged()));
@@ -82,7 +83,8 @@ class TopologyComparisonTest {
                         "sites:",
                         "defaults:",
                         "  unique_tag: \"rack:\"\n" + tls.replace("sites", "defaults")))
-                .containsExactly(RefusedChange.of(new RouteWarning.RouteTlsSwitched()));
+                .singleElement()
+                .isInstanceOf(RouteWarning.StagesNeeded.class);
 
         assertThat(routeWarnings("defaults:", "defaults:", "defaults:", credentials))
                 .isEmpty();

@@ -5,6 +5,7 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.UnreadableVariable;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.diag.Code;
@@ -83,6 +84,11 @@ class WarningTest {
                 new MembershipWarning.HostsUnprepared(List.of(new ServerLocation(servers.get(0), Role.STAND_IN, "h4"))),
                 new RouteWarning.RouteCredentialsChanged(),
                 RefusedChange.of(new RouteWarning.RouteCredentialsChanged()),
+                new RouteWarning.StagesImpossible(new RouteWarning.RouteTlsSwitched(), "only plain `plan` has them"),
+                new RouteWarning.StagesNeeded(
+                        List.of(new IntermediateStages.Stage(
+                                IntermediateConfiguration.withOpenRoutes(List.of(), List.of(), null), servers)),
+                        /* hasTls= */ false),
                 new RouteWarning.RouteAuthorizationWithSeeds(),
                 new RouteWarning.RouteCertificatesChanged(),
                 new RouteWarning.RouteTlsSwitched(),

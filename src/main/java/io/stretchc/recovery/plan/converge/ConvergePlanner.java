@@ -548,7 +548,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 server,
                 Lists.concat(model.tags(), retained),
                 change.restart().contains(server),
-                context.isRunningStandIn(server) ? Role.STAND_IN : null);
+                context.isRunningStandIn(server) ? Role.STAND_IN : null,
+                context.input().source().describeIntermediate());
         steps.servers().configure(model, action, observed, serversThatMustBeUp).addWithReason(reason);
     }
 

@@ -79,7 +79,8 @@ public final class StrandedChangePlanner extends AbstractScenarioPlanner {
                     server,
                     tags,
                     change.restart().contains(server),
-                    context.isRunningStandIn(server) ? Role.STAND_IN : null);
+                    context.isRunningStandIn(server) ? Role.STAND_IN : null,
+                    context.input().source().describeIntermediate());
             steps.servers()
                     .configure(model.get(), action, observed.get(), serversThatMustBeUp)
                     .addWithReason("The server has another configuration than the topology.");

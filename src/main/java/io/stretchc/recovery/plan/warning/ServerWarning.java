@@ -24,6 +24,18 @@ public sealed interface ServerWarning extends PlanWarning {
         }
     }
 
+    /** An intermediate configuration has no route authorization. */
+    record RoutesOpen(boolean hasTls) implements ServerWarning {
+        @Override
+        public String text() {
+            return "Until the last server has the new credentials, routes require no password. "
+                    + (hasTls
+                            ? "Any server with a certificate that the routes trust can join the cluster meanwhile."
+                            : "Anyone who reaches a route port can join the cluster meanwhile, and read and write the"
+                                    + " messages of all accounts. Restrict these ports to the servers first.");
+        }
+    }
+
     record DerivedStandbys(List<ServerModel> standbys) implements ServerWarning {
         @Override
         public String text() {

@@ -41,6 +41,24 @@ public record StageSequence(List<Stage> stages, PlanResult.@Nullable Refused ref
 
     /** Creates the stages, given the result of the decision table for the cluster as it is. */
     public static StageSequence of(PlanInput input, PlanResult first, Planning planning) {
+        return build(input, first, planning).withoutUnendedIntermediates();
+    }
+
+    /** Servers must not be left with an intermediate configuration, so such stages are planned all or not at all. */
+    private StageSequence withoutUnendedIntermediates() {
+        if (plans().stream().noneMatch(Plan::hasIntermediateConfiguration)
+                || plans().stream().anyMatch(plan -> plan.topology().endsIntermediates())) {
+            return this;
+        }
+        return new StageSequence(
+                stages.stream()
+                        .takeWhile(
+                                stage -> stage.plan() != null && !stage.plan().hasIntermediateConfiguration())
+                        .toList(),
+                refusal == null ? UNFORESEEABLE : refusal);
+    }
+
+    private static StageSequence build(PlanInput input, PlanResult first, Planning planning) {
         var stages = new ArrayList<Stage>();
         Forecast forecast = Forecast.of(input);
         PlanResult result = first;

@@ -1,0 +1,192 @@
+package io.stretchc.compiler.resolve;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.Access;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.Ports;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Setting;
+import io.stretchc.language.topology.Tls;
+import io.stretchc.language.topology.TlsBlock;
+import io.stretchc.platform.json.Stored;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the configurations of one stage differ from the topology, so that servers can reach it one at a time. It has no secret.
+ *
+ * @param opensRoutes whether the routes have no authorization
+ * @param routes the addresses that each server lists as routes; empty for the declared ones
+ * @param routePorts the route ports that servers keep
+ * @param routeTls null for the declared TLS of the routes
+ * @param newAccounts the accounts that neither import nor are imported from yet
+ */
+public record IntermediateConfiguration(
+        @JsonProperty("open_routes") @Stored(optional = true)
+        boolean opensRoutes,
+
+        @JsonProperty("routes") @Stored(optional = true) List<Route> routes,
+
+        @JsonProperty("route_ports") @Stored(optional = true)
+        List<RoutePort> routePorts,
+
+        @JsonProperty("route_tls") @Stored(optional = true) @Nullable
+        RouteTls routeTls,
+
+        @JsonProperty("new_accounts") @Stored(optional = true)
+        List<String> newAccounts) {
+    /** The topology as it is declared, which the stages after an intermediate one return to. */
+    public static final IntermediateConfiguration NONE = withoutImportsOf(List.of());
+
+    private static final String CLUSTER = "cluster";
+
+    /** Returns the configuration in which routes have no authorization. */
+    public static IntermediateConfiguration withOpenRoutes(
+            List<Route> routes, List<RoutePort> ports, @Nullable RouteTls tls) {
+        return new IntermediateConfiguration(/* opensRoutes= */ true, routes, ports, tls, List.of());
+    }
+
+    /** Returns the configuration in which routes have their declared authorization and ports. */
+    public static IntermediateConfiguration withRoutes(List<Route> routes, @Nullable RouteTls tls) {
+        return new IntermediateConfiguration(/* opensRoutes= */ false, routes, List.of(), tls, List.of());
+    }
+
+    /** Returns the configuration in which new accounts are not connected to any other. */
+    public static IntermediateConfiguration withoutImportsOf(List<String> accounts) {
+        return new IntermediateConfiguration(/* opensRoutes= */ false, List.of(), List.of(), null, accounts);
+    }
+
+    /** An address in the list of routes. */
+    public record Route(
+            @JsonProperty("host") String host,
+            @JsonProperty("port") int port) {
+        public static Route to(HostPort address) {
+            return new Route(address.host(), address.port());
+        }
+    }
+
+    /** The port on which a server accepts routes. */
+    public record RoutePort(
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("port") int port) {}
+
+    /** Whether the routes use TLS, and with which files. */
+    public record RouteTls(
+            @JsonProperty("enabled") boolean isEnabled,
+
+            @JsonProperty("cert_file") @Stored(optional = true) @Nullable
+            String certFile,
+
+            @JsonProperty("key_file") @Stored(optional = true) @Nullable
+            String keyFile,
+
+            @JsonProperty("ca_file") @Stored(optional = true) @Nullable
+            String caFile) {
+        public static final RouteTls OFF = new RouteTls(/* isEnabled= */ false, null, null, null);
+
+        /** Returns the first certificate of a block, with a CA. */
+        public static RouteTls of(TlsBlock block, @Nullable String caFile) {
+            TlsBlock.KeyPairFiles files = block.certificates().get(0);
+            return new RouteTls(/* isEnabled= */ true, files.certFile(), files.keyFile(), caFile);
+        }
+
+        private String describe() {
+            if (!isEnabled) {
+                return "without route TLS";
+            }
+            return "with the route certificate " + certFile + (caFile == null ? "" : " and the CA " + caFile);
+        }
+
+        private Tls applyTo(Tls declared) {
+            var blocks = new LinkedHashMap<>(declared.blocks());
+            TlsBlock other = blocks.remove(CLUSTER);
+            if (isEnabled && certFile != null && keyFile != null) {
+                blocks.put(
+                        CLUSTER,
+                        new TlsBlock(
+                                List.of(new TlsBlock.KeyPairFiles(certFile, keyFile)),
+                                /* listsCertificates= */ false,
+                                caFile,
+                                other != null && other.verify(),
+                                other != null && other.verifyAndMap(),
+                                other == null ? null : other.timeout(),
+                                other != null && other.handshakeFirst(),
+                                other == null ? Setting.Block.EMPTY : other.extra()));
+            }
+            return new Tls(blocks);
+        }
+    }
+
+    /** Returns the topology that servers have during the stage. Applying this again changes nothing. */
+    public ResolvedTopology applyTo(ResolvedTopology topology) {
+        ClusterModel cluster = topology.backbone();
+        List<HostPort> addresses = routes.stream()
+                .map(route -> new HostPort(route.host(), route.port()))
+                .toList();
+        ClusterModel changed = cluster.withServers(
+                        cluster.servers().stream()
+                                .map(this::withRoutePort)
+                                .map(this::withAuthorization)
+                                .toList(),
+                        cluster.standbys().stream().map(this::withAuthorization).toList())
+                .withRoutes(
+                        cluster.memberClusters().stream()
+                                .map(member -> routes.isEmpty()
+                                        ? member
+                                        : new MemberCluster(member.name(), addresses, member.gateways()))
+                                .toList(),
+                        routeTls == null ? cluster.tls() : routeTls.applyTo(cluster.tls()));
+        Access access = cluster.access();
+        return new ResolvedTopology(
+                topology.source(),
+                changed.withAccess(new Access(
+                        access.accounts().stream().map(this::withImports).toList(),
+                        access.hubs(),
+                        access.operator(),
+                        access.noAuthUser())),
+                topology.leafClusters(),
+                topology.doubts());
+    }
+
+    private AccountSpec withImports(AccountSpec account) {
+        return account.withImports(account.imports().stream()
+                .filter(entry -> !newAccounts.contains(account.name().text()) && !newAccounts.contains(entry.account()))
+                .toList());
+    }
+
+    private ServerModel withRoutePort(ServerModel server) {
+        return routePorts.stream()
+                .filter(kept -> kept.server().equals(server.name()))
+                .findFirst()
+                .map(kept -> new Ports(Map.of(CLUSTER, kept.port())).inheritFrom(server.ports()))
+                .map(ports -> server.with(ports, server.extra()))
+                .orElse(server);
+    }
+
+    private ServerModel withAuthorization(ServerModel server) {
+        return opensRoutes ? server.with(server.ports(), RouteAuthorization.removeFrom(server.extra())) : server;
+    }
+
+    /** Returns a phrase for the differences from the topology, such as "without route authorization". */
+    public String describe() {
+        var parts = new ArrayList<String>();
+        if (opensRoutes) {
+            parts.add("without route authorization");
+        } else if (!routes.isEmpty()) {
+            parts.add("with routes to all addresses");
+        }
+        if (!routePorts.isEmpty()) {
+            parts.add("with the previous route ports");
+        }
+        if (routeTls != null) {
+            parts.add(routeTls.describe());
+        }
+        if (!newAccounts.isEmpty()) {
+            parts.add("without imports to or from new accounts");
+        }
+        return String.join(" and ", parts);
+    }
+}
