@@ -72,13 +72,17 @@ final class RefusedChangesIT {
     @Test
     @Tag("long")
     @Tag("refusals")
-    void routesGetTlsWithRestartsAndANewAuthorityInThreePlans() throws Exception {
+    void routesGetTlsWithRestartsAndANewAuthorityInStages() throws Exception {
         String restarting = PLAIN.replace("defaults: {", "defaults: { extra: { max_subscriptions: 50000 },");
         createAuthorities();
         RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
 
         cluster.changeInStages(restarting + tls("cluster", "old", "old"), 2);
-        replaceAuthority(cluster, restarting, "cluster");
+        String renewed = PLAIN + tls("cluster", "new", "new");
+        cluster.assertRefused(renewed, "set `tls.cluster.ca_bundle_file`");
+        cluster.changeInStages(
+                renewed.replace("ca_file:", "ca_bundle_file: " + home.resolve("both/ca.crt") + ", ca_file:"), 3);
+        cluster.planAndApply("--restart");
 
         cluster.assertClientsContinue(1, "app");
     }
@@ -95,7 +99,7 @@ final class RefusedChangesIT {
         cluster.stopAll();
         cluster.compile(world + tls("gateway", "old", "old"));
         cluster.startByHand("C", 1, 2, 3, 4);
-        replaceAuthority(cluster, world, "gateway");
+        replaceGatewayAuthority(cluster, world);
 
         cluster.assertClientsContinue(4, "app");
     }
@@ -203,11 +207,11 @@ final class RefusedChangesIT {
     }
 
     /** The final restart shows that new connections work too: a reload keeps the open ones. */
-    private void replaceAuthority(RefusedDeployment cluster, String topology, String link) throws IOException {
-        cluster.assertRefused(topology + tls(link, "new", "new"), "a `ca_file` with both CAs");
-        cluster.change(topology + tls(link, "old", "both"));
-        cluster.change(topology + tls(link, "new", "both"));
-        cluster.change(topology + tls(link, "new", "new"));
+    private void replaceGatewayAuthority(RefusedDeployment cluster, String topology) throws IOException {
+        cluster.assertRefused(topology + tls("gateway", "new", "new"), "a `ca_file` with both CAs");
+        cluster.change(topology + tls("gateway", "old", "both"));
+        cluster.change(topology + tls("gateway", "new", "both"));
+        cluster.change(topology + tls("gateway", "new", "new"));
         cluster.planAndApply("--restart");
     }
 

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *       keeps one URL for each peer, and may keep the one that is rejected (2.15.4).
  *   <li>Servers list all old and new addresses, while these or the authorization change.
  *   <li>Servers restart with the previous TLS of the routes, so that the last stage only reloads.
+ *   <li>Servers trust both CAs, first with the previous certificates and then with the new ones.
  * </ol>
  *
  * <p>New accounts get their imports in a second stage if that saves a restart.
@@ -201,7 +202,7 @@ public final class IntermediateStages {
         StagedChanges search = search(changes);
         List<Warning> obstacles = search.warnings();
         Map<ServerName, HostPort> formerAddresses = search.findFormerAddresses();
-        RouteTls tls = findPreviousTls(changes).orElse(null);
+        RouteTls tls = chooseTls(changes).orElse(null);
         List<ServerName> closed = search.findServersWithOtherCredentials();
         if (!closed.isEmpty()) {
             List<HostPort> addresses = cluster.servers().stream()
@@ -265,8 +266,8 @@ public final class IntermediateStages {
         return Set.copyOf(reportedRoutes.apply(server).orElse(declared));
     }
 
-    /** Returns empty if the TLS of the routes is neither turned on nor off. */
-    private Optional<RouteTls> findPreviousTls(List<ServerChange> changes) throws ImpossibleException {
+    /** Returns empty if servers with the declared TLS of the routes can connect to all others. */
+    private Optional<RouteTls> chooseTls(List<ServerChange> changes) throws ImpossibleException {
         Set<How> switches = changes.stream()
                 .flatMap(change -> change.settings().stream())
                 .flatMap(setting -> setting.keys().stream())
@@ -276,18 +277,52 @@ public final class IntermediateStages {
         if (switches.contains(How.ADDED)) {
             return Optional.of(RouteTls.OFF);
         }
-        if (!switches.contains(How.REMOVED)) {
+        if (switches.contains(How.REMOVED)) {
+            TlsBlock tls = findPreviousTls();
+            return Optional.of(RouteTls.of(tls, tls.caFile()));
+        }
+        List<ServerChange> withOldCertificates =
+                changes.stream().filter(change -> findNewCa(change).isPresent()).toList();
+        if (withOldCertificates.isEmpty()) {
             return Optional.empty();
         }
+        TlsBlock declared = cluster.tls().forKind("cluster");
+        String bundle = declared == null ? null : declared.caBundleFile();
+        if (declared == null || bundle == null) {
+            throw new ImpossibleException(
+                    "it needs a file with both CAs; set `tls.cluster.ca_bundle_file` to its path on the servers");
+        }
+        checkCanBeStored(declared);
+        boolean trustBoth = withOldCertificates.stream()
+                .allMatch(change -> findNewCa(change)
+                        .orElseThrow()
+                        .before()
+                        .equals(cluster.server(change.name()).orElseThrow().expandPlaceholders(bundle)));
+        return Optional.of(RouteTls.of(trustBoth ? declared : findPreviousTls(), bundle));
+    }
+
+    private static Optional<SettingChange> findNewCa(ServerChange change) {
+        return change.settings().stream()
+                .filter(setting ->
+                        setting.keys().stream().anyMatch(key -> key.key().equals(StagedChanges.ROUTE_CA)))
+                .map(ClassifiedChange::change)
+                .findFirst();
+    }
+
+    private TlsBlock findPreviousTls() throws ImpossibleException {
         TlsBlock tls = previous == null ? null : previous.backbone().tls().forKind("cluster");
         if (tls == null) {
             throw new ImpossibleException(
                     "the previous certificates of the routes are unknown; pass the previous topology with `--from OLD`");
         }
+        checkCanBeStored(tls);
+        return tls;
+    }
+
+    private static void checkCanBeStored(TlsBlock tls) throws ImpossibleException {
         if (tls.certificates().size() > 1 || !tls.extra().entries().isEmpty()) {
-            throw new ImpossibleException("the previous `tls.cluster` has several certificates or `extra` settings");
+            throw new ImpossibleException("`tls.cluster` has several certificates or `extra` settings");
         }
-        return Optional.of(RouteTls.of(tls, tls.caFile()));
     }
 
     private List<ServerChange> after(Stage stage, List<ServerChange> changes) {

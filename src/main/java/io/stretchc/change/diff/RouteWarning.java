@@ -75,7 +75,7 @@ public sealed interface RouteWarning extends Warning {
     }
 
     /** The CA and the certificates of the routes are replaced in one step. */
-    record RouteCertificatesChanged() implements RouteWarning {
+    record RouteCertificatesChanged() implements HasStages {
         @Override
         public String text() {
             return Messages.joinLines("""

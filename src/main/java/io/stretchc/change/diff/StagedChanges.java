@@ -38,7 +38,7 @@ final class StagedChanges {
     private static final String ROUTE_PASSWORD = "cluster.authorization.password";
     private static final Set<String> ROUTE_CREDENTIALS = Set.of("cluster.authorization.user", ROUTE_PASSWORD);
     static final String ROUTE_TLS = "cluster.tls";
-    private static final String ROUTE_CA = "cluster.tls.ca_file" + ChangedKeys.WITH_CERTIFICATE;
+    static final String ROUTE_CA = "cluster.tls.ca_file" + ChangedKeys.WITH_CERTIFICATE;
     private static final String GATEWAY = "gateway.";
     private static final String GATEWAY_PASSWORD = "gateway.authorization.password";
 

@@ -272,6 +272,7 @@ public final class MirroredTopology {
                         routes.certificates(),
                         routes.listsCertificates(),
                         routes.caFile(),
+                        /* caBundleFile= */ null,
                         /* verify= */ true,
                         /* verifyAndMap= */ false,
                         routes.timeout(),

@@ -110,6 +110,7 @@ public record IntermediateConfiguration(
                                 List.of(new TlsBlock.KeyPairFiles(certFile, keyFile)),
                                 /* listsCertificates= */ false,
                                 caFile,
+                                /* caBundleFile= */ null,
                                 other != null && other.verify(),
                                 other != null && other.verifyAndMap(),
                                 other == null ? null : other.timeout(),

@@ -255,6 +255,7 @@ public final class TopologyReader {
                         : List.of(readKeyPair(fields)),
                 listsCertificates,
                 fields.getString("ca_file"),
+                fields.getString("ca_bundle_file"),
                 fields.isTrue("verify"),
                 fields.isTrue("verify_and_map"),
                 fields.getString("timeout"),
