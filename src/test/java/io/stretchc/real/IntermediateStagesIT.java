@@ -63,7 +63,7 @@ final class IntermediateStagesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.15.4"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     @Tag("long")
     void seedRoutesGetNewCredentialsAddressesAndTlsAtOnce(String version, @TempDir Path home) throws Exception {
         try (var cluster = start(home, version, SEEDS + OLD_LOGIN)) {
@@ -83,7 +83,7 @@ final class IntermediateStagesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.15.4"})
+    @ValueSource(strings = {"2.12.15", "2.15.4"})
     @Tag("long")
     void routesMoveAndGetAndLoseTlsTogetherWithRestarts(String version, @TempDir Path home) throws Exception {
         try (var cluster = start(home, version, "mode: full_mesh")) {
@@ -128,7 +128,7 @@ final class IntermediateStagesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.15.4"})
+    @ValueSource(strings = {"2.12.15", "2.15.4"})
     @Tag("long")
     void aNewAccountGetsItsImportsAndExportsWithoutARestart(String version, @TempDir Path home) throws Exception {
         try (var cluster = start(home, version, "mode: full_mesh");

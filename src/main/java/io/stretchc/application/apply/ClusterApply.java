@@ -541,14 +541,22 @@ final class ClusterApply implements ApplyTarget {
 
     @Override
     public String explain(ApplyFailure failure) {
-        String message = isStage && !isOfSite
+        String cause = isStage && !isOfSite
                 ? failure.getMessage()
                 : new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
+        String message = cause + describeIntermediates();
         return ChangedServers.of(lastPlan, progress)
                 .map(servers -> servers.describe(tryToObserve()) + describeRollbackAdvice(servers))
                 .filter(text -> !text.isEmpty())
                 .map(text -> message + "\n\n" + text)
                 .orElse(message);
+    }
+
+    private String describeIntermediates() {
+        return console.view().intermediate() != null && (isForecast || progress.hasAnyCall())
+                ? "\n\nServers may have an intermediate configuration. The warnings of its stage, such as one about"
+                        + " routes without a password, apply until the plan is finished."
+                : "";
     }
 
     private Optional<ClusterSnapshot> tryToObserve() {

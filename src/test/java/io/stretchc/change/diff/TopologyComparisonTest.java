@@ -77,7 +77,9 @@ class TopologyComparisonTest {
                 .isInstanceOf(RouteWarning.StagesNeeded.class);
         assertThat(routeWarnings(
                         "sites:", tls, "a.crt, key_file: a.key, ca_file: ca.crt", "b.crt, key_file: b.key, ca_file: b"))
-                .singleElement().asString().contains("RefusedChange", "set `tls.cluster.ca_bundle_file`");
+                .singleElement()
+                .asString()
+                .contains("RefusedChange", "set `tls.cluster.ca_bundle_file`");
         assertThat(routeWarnings(
                         "sites:",
                         "sites:",
