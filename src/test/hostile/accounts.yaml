@@ -224,7 +224,7 @@ leaf_clusters:
     no_auth_user: otter
     tls: &tls
       client: &block { cert_file: "tls/x.pem", key_file: "tls/x.key", ca_file: tls/ca.pem, verify: true, verify_and_map: false, timeout: 2, handshake_first: false, extra: { min_version: "1.2" } }
-      cluster: *block
+      cluster: { cert_file: "tls/x.pem", key_file: "tls/x.key", ca_file: tls/ca.pem, ca_bundle_file: tls/both.pem, verify: true, verify_and_map: false, timeout: 2, handshake_first: false, extra: { min_version: "1.2" } }
       leaf: *block
       gateway: *block
       websocket: *block
