@@ -381,6 +381,12 @@ public record ServerState(
 
             @JsonProperty("log_saved_at") @Stored(optional = true) @Nullable
             Long lastSavedSecond) {
+        /** Creates the view of a server about whose log only RAFTZ has reported, if anything. */
+        public MetaView(
+                @Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue, @Nullable MetaLog log) {
+            this(leader, clusterSize, quorumNeeded, rescue, log, /* isLogSaved= */ false, null);
+        }
+
         /** Creates the view of a server that has saved its whole log. */
         public MetaView(@Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue) {
             this(leader, clusterSize, quorumNeeded, rescue, null, /* isLogSaved= */ true, null);
