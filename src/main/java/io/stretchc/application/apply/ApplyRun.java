@@ -83,35 +83,45 @@ public final class ApplyRun {
         return isPaused;
     }
 
-    ExitCode run(StartListener onStart, FollowUp followUp) throws QueryFault, CredentialsException, RecorderFault {
+    /** Runs the plan of a stage, and leaves it to the run of the whole plan to report a failure. */
+    ExitCode runStage(StartListener onStart) throws ApplyFailure, QueryFault, CredentialsException, RecorderFault {
         listener = onStart;
-        return run(followUp);
+        try {
+            return openAndApply(FollowUp.NONE);
+        } finally {
+            ended.countDown();
+        }
     }
 
     public ExitCode run(FollowUp followUp) throws QueryFault, CredentialsException, RecorderFault {
         try {
-            plan.checkFormat();
-            if (plan.isEmpty()) {
-                approvalOf(plan.approvable(), new Progress()).checkId();
-                console.say("Nothing to do: the plan has no steps. The cluster was not contacted.");
-                return ExitCode.OK;
-            }
-            try (var journal = JournalFile.open(options, plan.id(), console.err())) {
-                ApplyTarget target =
-                        plan.open(new Context(console, options, journal, identity.asLockHolder(console, plan.id())));
-                try (target) {
-                    ExitCode code = checkAndApply(target, journal);
-                    return code == ExitCode.OK && !options.dryRun()
-                            ? followUp.check(target.topologySource().file())
-                            : code;
-                } catch (ApplyFailure e) {
-                    return console.fail(ExitCode.of(e), target.explain(e));
-                }
-            }
+            return openAndApply(followUp);
         } catch (ApplyFailure e) {
             return console.fail(ExitCode.of(e), e.getMessage());
         } finally {
             ended.countDown();
+        }
+    }
+
+    private ExitCode openAndApply(FollowUp followUp)
+            throws ApplyFailure, QueryFault, CredentialsException, RecorderFault {
+        plan.checkFormat();
+        if (plan.isEmpty()) {
+            approvalOf(plan.approvable(), new Progress()).checkId();
+            console.say("Nothing to do: the plan has no steps. The cluster was not contacted.");
+            return ExitCode.OK;
+        }
+        try (var journal = JournalFile.open(options, plan.id(), console.err())) {
+            ApplyTarget target =
+                    plan.open(new Context(console, options, journal, identity.asLockHolder(console, plan.id())));
+            try (target) {
+                ExitCode code = checkAndApply(target, journal);
+                return code == ExitCode.OK && !options.dryRun()
+                        ? followUp.check(target.topologySource().file())
+                        : code;
+            } catch (ApplyFailure e) {
+                throw e.withMessage(target.explain(e));
+            }
         }
     }
 

@@ -541,9 +541,8 @@ final class ClusterApply implements ApplyTarget {
 
     @Override
     public String explain(ApplyFailure failure) {
-        String cause = isStage && !isOfSite
-                ? failure.getMessage()
-                : new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
+        var replan = new ReplanCommand(options, approved, source.file(), progress);
+        String cause = isStage && !isOfSite ? replan.appendForAllStagesTo(failure) : replan.appendTo(failure);
         String message = cause + describeIntermediates();
         return ChangedServers.of(lastPlan, progress)
                 .map(servers -> servers.describe(tryToObserve()) + describeRollbackAdvice(servers))

@@ -43,6 +43,20 @@ record ReplanCommand(ApplyOptions options, Plan plan, Path topology, Progress pr
         return failure.getMessage() + (reason.filter(NEED_NEXT_PLAN::contains).isPresent() ? format(List.of()) : "");
     }
 
+    /** Does the same for the plan of a stage, whose whole plan is partly applied or may be. */
+    String appendForAllStagesTo(ApplyFailure failure) {
+        boolean needsPlan = failure.failureReason()
+                .filter(reason -> NEED_SAME_GOAL.contains(reason) || NEED_NEXT_PLAN.contains(reason))
+                .isPresent();
+        return failure.getMessage() + (needsPlan ? forAllStages(options, topology) : "");
+    }
+
+    /** Returns the command that replaces a plan with stages. It keeps the file, which may still have to be resumed. */
+    static String forAllStages(ApplyOptions options, Path topology) {
+        return " If you used `--from` or `--lost`, add it again."
+                + new PlanCommandLine(options, topology, /* hasBegun= */ true).format(List.of());
+    }
+
     /** Returns the command that creates this plan again, on a line of its own. */
     String forSameGoal() {
         Scenario scenario = plan.scenario();

@@ -58,11 +58,11 @@ public final class StagePlanRun {
         }
     }
 
-    /** Runs the plan, which reports its own failure. */
-    public ExitCode apply(ApplyRun.StartListener listener) throws QueryFault, RecorderFault {
+    /** Runs the plan. A run that pauses, or whose verification fails, reports that itself. */
+    public ExitCode apply(ApplyRun.StartListener listener) throws ApplyFailure, QueryFault, RecorderFault {
         ExitCode code;
         try {
-            code = run.run(listener, ApplyRun.FollowUp.NONE);
+            code = run.runStage(listener);
         } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         }

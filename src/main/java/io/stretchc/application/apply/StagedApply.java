@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveTopology;
@@ -76,8 +77,7 @@ public final class StagedApply implements ApplyTarget {
     }
 
     private String formatReplanCommand(Path topology) {
-        return " If you used `--from` or `--lost`, add it again."
-                + new PlanCommandLine(options, topology, hasBegun).format(List.of());
+        return ReplanCommand.forAllStages(options, topology);
     }
 
     @Override
@@ -148,7 +148,7 @@ public final class StagedApply implements ApplyTarget {
                 run.check();
             }
         } else if (stage.plan() != null) {
-            requireSuccess(stage, createRun(stage, Consent.BY_ID).apply(ApplyRun.StartListener.NONE));
+            apply(stage, createRun(stage, Consent.BY_ID));
         }
     }
 
@@ -231,7 +231,7 @@ public final class StagedApply implements ApplyTarget {
         Optional<Plan> found = placement.plan(source.file());
         if (found.filter(moves -> options.exact() || moves.needsApprovalById() || !movesOnly(moves))
                 .isPresent()) {
-            throw ApplyFailure.stopped(Reason.STAGE_FAILED, """
+            throw ApplyFailure.stopped(Reason.BEYOND_APPROVAL, """
                     the cluster needs changes that the approval does not cover
 
                     The streams are replaced. Create a new plan.""");
@@ -249,7 +249,7 @@ public final class StagedApply implements ApplyTarget {
 
     private Optional<Engine.End> runPlan(Stage stage, StagePlanRun run, @Nullable StepId pauseAfter)
             throws ApplyFailure, QueryFault, RecorderFault {
-        ExitCode code = run.apply(() -> recordStart(stage));
+        ExitCode code = apply(stage, run);
         if (run.isPaused()) {
             return Optional.of(new Engine.End.Paused(Objects.requireNonNull(pauseAfter)));
         }
@@ -257,7 +257,12 @@ public final class StagedApply implements ApplyTarget {
                 && plan.stages().indexOf(stage) == plan.stages().size() - 1) {
             return Optional.of(new Engine.End.Finished(List.of("The verification of the last stage has failed.")));
         }
-        requireSuccess(stage, code);
+        if (code != ExitCode.OK) {
+            throw ApplyFailure.stopped(Reason.STAGE_FAILED, """
+                    the verification of stage %s has failed, so the later stages were not run
+
+                    Fix the failed checks above, then run this command again.""", plan.stages().indexOf(stage) + 1);
+        }
         return Optional.empty();
     }
 
@@ -267,19 +272,20 @@ public final class StagedApply implements ApplyTarget {
         hasBegun = true;
     }
 
-    private void requireSuccess(Stage stage, ExitCode code) throws ApplyFailure {
-        if (code == ExitCode.OK) {
-            return;
+    /** The failure of a stage has its remedy. After an earlier change, even a refusal means that the plan has stopped part-way. */
+    @CanIgnoreReturnValue
+    private ExitCode apply(Stage stage, StagePlanRun run) throws ApplyFailure, QueryFault, RecorderFault {
+        try {
+            return run.apply(() -> recordStart(stage));
+        } catch (ApplyFailure e) {
+            if (plan.stages().indexOf(stage) > 0) {
+                console.say(plan.labelOf(stage) + ": not finished. The stages before it are done.");
+            }
+            throw new ApplyFailure(
+                    hasBegun && !options.dryRun() ? ApplyFailure.Kind.STOPPED : e.kind(),
+                    Reason.STAGE_FAILED,
+                    e.getMessage());
         }
-        int number = plan.stages().indexOf(stage) + 1;
-        String earlier = number == 1 ? "" : " The earlier stages are done.";
-        throw new ApplyFailure(
-                hasBegun ? ApplyFailure.Kind.STOPPED : ApplyFailure.Kind.REFUSED,
-                Reason.STAGE_FAILED,
-                Messages.format("""
-                        the topology is not deployed: stage %s of %s has not finished
-
-                        The messages above have the cause.%s Fix it and run this command again, or create a new plan.""", number, plan.stages().size(), earlier));
     }
 
     /** A replacement first opens the stream that it has parked. */
@@ -332,7 +338,7 @@ public final class StagedApply implements ApplyTarget {
 
     @Override
     public String explain(ApplyFailure failure) {
-        boolean needsPlan = failure.hasReason(Reason.STAGE_FAILED)
+        boolean needsPlan = failure.hasReason(Reason.BEYOND_APPROVAL)
                 || failure.hasReason(Reason.PLAN_STALE)
                 || failure.hasReason(Reason.STREAM_SETTINGS_CHANGED);
         return failure.getMessage() + (needsPlan ? formatReplanCommand(source.file()) : "");

@@ -62,7 +62,12 @@ final class SitePlanRuns {
         }
         Plan plan = found.get();
         var whole = new StagePlanRun.Whole(console, options, file.name(), journalName, consent);
-        ExitCode code = new StagePlanRun(whole, stage, plan).apply(ApplyRun.StartListener.NONE);
+        ExitCode code;
+        try {
+            code = new StagePlanRun(whole, stage, plan).apply(ApplyRun.StartListener.NONE);
+        } catch (ApplyFailure e) {
+            code = console.fail(ExitCode.of(e), e.getMessage());
+        }
         if (code != ExitCode.OK) {
             withFailedChecks = code == ExitCode.DIFFERENT ? stage : null;
             throw new ApplyFailure(

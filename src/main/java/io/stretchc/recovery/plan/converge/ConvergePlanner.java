@@ -243,7 +243,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     /**
      * This plan installs no other version. It tolerates a difference only if an upgrade has begun or arbiters run for
-     * an evacuated site, because {@code plan upgrade} may then need this plan first.
+     * an evacuated site, because an upgrade may then need this plan first.
      */
     private void checkDeclaredVersionRuns() {
         ServerVersion declared = context.cluster().version();
