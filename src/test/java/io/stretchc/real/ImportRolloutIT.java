@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Plan;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,14 +47,14 @@ final class ImportRolloutIT {
     }
 
     @Test
-    void onlyANewAccountNeedsARestartForItsServiceImports() throws IOException {
-        importsWorkAfterEachChange("2.12.15", 3);
+    void onlyANewAccountNeedsASecondStageForItsServiceImports() throws IOException {
+        importsWorkAfterEachChange("2.12.15", 2);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.10.27, 3", "2.15.3, 3", "2.15.4, 0"})
-    void importsWorkAfterEachChange(String version, int restartsForNewAccount) throws IOException {
+    @CsvSource({"2.10.27, 2", "2.15.3, 2", "2.15.4, 1"})
+    void importsWorkAfterEachChange(String version, int stagesForNewAccount) throws IOException {
         environment.put("PROBE_PASSWORD", ProbeClient.PASSWORD);
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
         environment.put("PATH", Binaries.of(version).getParent() + File.pathSeparator + System.getenv("PATH"));
@@ -70,26 +70,23 @@ final class ImportRolloutIT {
             createStream("OLD", "CAPTURED", "\"subjects\":[\"scans\"],\"no_ack\":true");
 
             String importing = topology(version) + account("OLD", IMPORTS);
-            assertThat(rollOut(
-                                    importing,
-                                    "--from",
-                                    home.resolve("original.yaml").toString())
-                            .restart())
-                    .isEmpty();
+            assertThat(reload(importing, "--from", home.resolve("original.yaml").toString()))
+                    .hasSize(1);
             createMirror("OLD");
             assertMessagesReach("OLD");
 
             String unrelated = importing + account("UNRELATED", "");
-            assertThat(rollOut(unrelated).restart()).isEmpty();
+            assertThat(reload(unrelated)).hasSize(1);
             assertMessagesReach("OLD");
 
-            assertThat(rollOut(unrelated + account("NEW", IMPORTS)).restart()).hasSize(restartsForNewAccount);
+            assertThat(reload(unrelated + account("NEW", IMPORTS))).hasSize(stagesForNewAccount);
             createMirror("NEW");
             assertMessagesReach("NEW");
         }
     }
 
-    private Scenario.Converge rollOut(String topology, String... options) throws IOException {
+    /** Applies a change that must restart no server, and returns the plans of its stages. */
+    private List<Plan> reload(String topology, String... options) throws IOException {
         Path out = CompiledTopologies.compileText("target.yaml", topology, home);
         Path plan = home.resolve("plan-" + published + ".yaml");
         var arguments =
@@ -97,7 +94,9 @@ final class ImportRolloutIT {
         arguments.addAll(List.of(options));
         run(arguments.toArray(String[]::new));
         run("apply", plan.toString(), "--yes", "--out", out.toString());
-        return (Scenario.Converge) PlanFiles.read(plan).scenario();
+        List<Plan> stages = PlanFiles.readStages(plan);
+        assertThat(stages).flatMap(Plan::steps).allMatch(step -> step.action().restartedServer() == null);
+        return stages;
     }
 
     private void run(String... arguments) {
