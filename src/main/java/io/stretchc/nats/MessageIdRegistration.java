@@ -10,6 +10,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.observe.messages.RawHeaders;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.platform.text.Messages;
@@ -52,14 +53,28 @@ public record MessageIdRegistration(
     /** An upper bound for what a stored placeholder takes besides its subject and its ID. */
     private static final int PLACEHOLDER_OVERHEAD_BYTES = 128;
 
+    /** Reads the IDs while clients still write to the source, so that few are left for the time in which they wait. */
+    public RecentIds readAhead() throws QueryFault {
+        JsonNode info = source.readInfo();
+        long end = info.path("state").path("last_seq").asLong();
+        long start = Math.max(findStartOfWindow(info).orElse(end + 1), end - MAX_MESSAGES + 1);
+        try {
+            Reading reading = readIds(RecentIds.NONE, start, end);
+            return reading.isComplete() ? new RecentIds(reading.ids(), end) : RecentIds.NONE;
+        } catch (IOException | JetStreamApiException | IllegalStateException e) {
+            return RecentIds.NONE; // The registration reads them again, and reports its failure.
+        }
+    }
+
     /**
      * Registers the IDs.
      *
+     * @param known those that were read ahead
      * @param minLastSequence placeholders without an ID bring the last sequence up to this
      * @return why it is incomplete, as a clause; empty on success
      * @throws QueryFault if placeholders or raised limits may be left in the stream
      */
-    public Optional<String> run(long minLastSequence) throws QueryFault {
+    public Optional<String> run(RecentIds known, long minLastSequence) throws QueryFault {
         JsonNode info = reader.readInfo();
         if (info.path("config").path("no_ack").asBoolean()) {
             return Optional.empty(); // Its publishers get no acknowledgement that they could miss.
@@ -67,7 +82,7 @@ public record MessageIdRegistration(
         var headroom = new LimitHeadroom(account, info);
         Optional<String> problem;
         try {
-            problem = publishPlaceholders(info, minLastSequence, headroom);
+            problem = publishPlaceholders(info, known, minLastSequence, headroom);
         } catch (IOException | JetStreamApiException | IllegalStateException e) {
             problem = Optional.of(Messages.sanitizeSentence(String.valueOf(e.getMessage())));
         }
@@ -82,13 +97,14 @@ public record MessageIdRegistration(
         return problem;
     }
 
-    private Optional<String> publishPlaceholders(JsonNode info, long minLastSequence, LimitHeadroom headroom)
+    private Optional<String> publishPlaceholders(
+            JsonNode info, RecentIds known, long minLastSequence, LimitHeadroom headroom)
             throws IOException, JetStreamApiException, QueryFault {
         long end = info.path("state").path("last_seq").asLong();
         long first = findStartOfWindow(info).orElse(end + 1);
         long start = Math.max(first, end - MAX_MESSAGES + 1);
         var config = ParsedStreamConfig.from(info.path("config"));
-        Reading reading = start > end ? new Reading(List.of(), /* isComplete= */ true) : readIds(start);
+        Reading reading = readIds(known, Math.max(start, known.lastSequence() + 1), end);
         List<String> ids = reading.ids();
         long fillers = minLastSequence - end - ids.size() > MAX_MESSAGES ? 0 : Math.max(0, minLastSequence - end);
         String longestId =
@@ -146,9 +162,13 @@ public record MessageIdRegistration(
 
     private record Reading(List<String> ids, boolean isComplete) {}
 
-    private Reading readIds(long start) throws IOException, JetStreamApiException, QueryFault {
+    private Reading readIds(RecentIds known, long start, long end)
+            throws IOException, JetStreamApiException, QueryFault {
+        if (start > end) {
+            return new Reading(known.ids(), /* isComplete= */ true);
+        }
         long last = source.findLastStored().map(StoredMessage::sequence).orElse(0L);
-        var ids = new LinkedHashSet<String>();
+        var ids = new LinkedHashSet<>(known.ids());
         long deadline = System.nanoTime() + MAX_READING_TIME.toNanos();
         try (var scan = new MessageScan(account, source, start, last, concurrentStreams)) {
             for (Optional<MessageScan.Entry> message = scan.next(); message.isPresent(); message = scan.next()) {

@@ -16,6 +16,7 @@ import io.stretchc.cluster.observe.monitoring.StreamDetailParser;
 import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -197,11 +198,19 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
     }
 
     @Override
-    public Optional<String> registerMessageIds(String copy, String origin, long minLastSequence)
+    public RecentIds readMessageIds(String copy, String origin) throws QueryFault {
+        return registration(copy, origin).readAhead();
+    }
+
+    @Override
+    public Optional<String> registerMessageIds(String copy, String origin, RecentIds known, long minLastSequence)
             throws ApplyFailure, QueryFault {
         CallGuard.checkLock(cluster);
-        return new MessageIdRegistration(client(), reader(copy), reader(origin), StreamForms.parkedSubject(copy), 1)
-                .run(minLastSequence);
+        return registration(copy, origin).run(known, minLastSequence);
+    }
+
+    private MessageIdRegistration registration(String copy, String origin) throws QueryFault {
+        return new MessageIdRegistration(client(), reader(copy), reader(origin), StreamForms.parkedSubject(copy), 1);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.ControlBucket;
@@ -277,7 +278,7 @@ final class LiveSites implements Sites {
                         history.reader(site, id),
                         StreamForms.parkedSubject(id.name()),
                         countConcurrentStreams(id.account()))
-                .run(minLastSequence);
+                .run(RecentIds.NONE, minLastSequence);
     }
 
     private int countConcurrentStreams(String account) {

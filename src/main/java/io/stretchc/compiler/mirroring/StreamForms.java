@@ -55,6 +55,9 @@ public final class StreamForms {
             .flatMap(List::stream)
             .toList();
 
+    /** The key in the metadata of a stream that a replacement has parked. It has the settings that open the stream again. */
+    public static final String PARKED_INPUT_KEY = "stretchc.parked_input";
+
     private StreamForms() {}
 
     /** Returns the only subject of a parked stream. No client publishes to it. */

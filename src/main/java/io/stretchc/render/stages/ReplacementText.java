@@ -7,8 +7,8 @@ import java.util.List;
 
 /** Says what the replacement of a stream changes, and what its clients notice. */
 record ReplacementText(StreamReplacement replacement) {
-    /** The lowest rates at which the benchmark has copied and compared a stream. */
-    private static final long MESSAGES_PER_SECOND = 2000;
+    /** Cautious rates for copying and comparing a stream. */
+    private static final long MESSAGES_PER_SECOND = 1000;
 
     private static final long BYTES_PER_SECOND = 5_000_000;
 
@@ -41,8 +41,9 @@ record ReplacementText(StreamReplacement replacement) {
 
     private String describeWriters() {
         String wait = """
-                usually for less than 2 s, and longer with many message IDs in the duplicate window. They get "no responders", \
-                and must repeat the message; one that is published without an acknowledgement is not stored.""";
+                usually for less than 2 s, and longer with many message IDs in the duplicate window. They get "no responders" \
+                or a timeout, and must repeat the message; \
+                one that is published without an acknowledgement is not stored.""";
         return replacement.keepsName()
                 ? "Writers wait twice, " + wait
                         + " In between, a temporary stream acknowledges the messages, and rejects `Nats-Expected-Stream`."

@@ -19,6 +19,7 @@ class LiveAccountStreamsTest {
             "endsAt",
             "readSequences",
             "findUncopied",
+            "readMessageIds",
             "listConsumers",
             "findConsumer");
 

@@ -10,6 +10,7 @@ import io.stretchc.cluster.status.checks.ServerHealthChecks;
 import io.stretchc.cluster.status.report.StreamStatus;
 import io.stretchc.cluster.status.report.StreamStatus.Condition;
 import io.stretchc.cluster.status.report.StreamStatus.Writable;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
@@ -138,12 +139,19 @@ record StreamStatusReader(CheckContext context) {
         if (stream.live().leader() == null || faultTolerance(stream) < 0 || isLeaderStorageFull(stream)) {
             return Writable.NO;
         }
-        if (Problem.containsKind(problems, ProblemKind.ACCOUNT_FULL) || isInactive(stream)) {
+        if (Problem.containsKind(problems, ProblemKind.ACCOUNT_FULL)
+                || isInactive(stream)
+                || isParkedByReplacement(stream)) {
             return Writable.NO;
         }
         boolean mayBeFull = Problem.containsKind(problems, ProblemKind.LIMIT_NEAR)
                 && stream.config().parsed().discardsNew();
         return mayBeFull ? Writable.UNKNOWN : Writable.YES;
+    }
+
+    private static boolean isParkedByReplacement(StreamState stream) {
+        return stream.config().subjects().equals(List.of(StreamForms.parkedSubject(stream.name())))
+                && stream.config().parsed().metadata().containsKey(StreamForms.PARKED_INPUT_KEY);
     }
 
     private int configuredReplicas(Key key, @Nullable StreamState stream) {

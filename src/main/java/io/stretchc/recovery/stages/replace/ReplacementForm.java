@@ -23,7 +23,7 @@ public record ReplacementForm(String json) {
     private static final String SUBJECTS = "subjects";
     private static final String DUPLICATE_WINDOW = "duplicate_window";
     private static final String ORIGIN_KEY = "stretchc.replaces";
-    private static final String INPUT_KEY = "stretchc.parked_input";
+    private static final String INPUT_KEY = StreamForms.PARKED_INPUT_KEY;
     private static final String DIRECT_KEY = "stretchc.suspended_direct";
     private static final String ALLOW_DIRECT = "allow_direct";
     private static final String END_KEY = "stretchc.copied_up_to";

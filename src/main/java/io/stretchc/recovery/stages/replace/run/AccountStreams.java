@@ -1,6 +1,7 @@
 package io.stretchc.recovery.stages.replace.run;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.recovery.mirroring.state.SiteConsumer;
@@ -37,6 +38,9 @@ public interface AccountStreams {
     /** Returns the first message in a range that a stream has, and that its copy lacks or has with other contents. */
     OptionalLong findUncopied(String stream, String copy, long first, long last) throws QueryFault;
 
+    /** Reads the message IDs of an origin ahead of their registration. */
+    RecentIds readMessageIds(String copy, String origin) throws QueryFault;
+
     List<String> listConsumers(String stream) throws QueryFault;
 
     Optional<ConsumerReading> findConsumer(String stream, String consumer) throws QueryFault;
@@ -54,7 +58,7 @@ public interface AccountStreams {
     void purge(String stream, String filter, long lastSequence) throws ApplyFailure, QueryFault;
 
     /** Registers the recent message IDs of an origin in its promoted copy, and returns why that is incomplete, as a clause. */
-    Optional<String> registerMessageIds(String copy, String origin, long minLastSequence)
+    Optional<String> registerMessageIds(String copy, String origin, RecentIds known, long minLastSequence)
             throws ApplyFailure, QueryFault;
 
     /** Creates a consumer, unless one of that name exists. */

@@ -3,6 +3,7 @@ package io.stretchc.recovery.stages.replace.run;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.platform.text.Messages;
@@ -103,6 +104,7 @@ final class StreamHandover {
         awaitReplicas(origin);
         awaitReplicas(copy);
         consumers.copyPositions();
+        RecentIds ids = streams.readMessageIds(copy, origin);
         comparison.matchSequences(catchUp());
         catchUp();
         if (!session.require(origin).form().equals(original)) {
@@ -116,7 +118,7 @@ final class StreamHandover {
         long end = awaitEnd();
         comparison.awaitMirror(end, PARKED_PATIENCE);
         comparison.compareContents(end);
-        promote(open, end);
+        promote(open, ids, end);
         comparison.matchSequences(end);
         requireUnchanged(open, end);
         streams.update(original.parked().copiedUpTo(end));
@@ -178,10 +180,10 @@ final class StreamHandover {
         return session.require(origin).lastSequence();
     }
 
-    private void promote(ReplacementForm open, long end) throws ApplyFailure, QueryFault {
+    private void promote(ReplacementForm open, RecentIds ids, long end) throws ApplyFailure, QueryFault {
         streams.update(open.asPromoted());
         consumers.pauseOthers();
-        Optional<String> problem = streams.registerMessageIds(copy, origin, end);
+        Optional<String> problem = streams.registerMessageIds(copy, origin, ids, end);
         // On the way back from the temporary stream, a failure would leave the readers without a stream.
         if (problem.isPresent() && !isFromTemporary()) {
             throw ApplyFailure.stopped(
