@@ -29,4 +29,4 @@ accounts:
   - name: APP
     users: [{ user: app, password: { env: APP_PASSWORD } }]
 streams:
-  - { name: ORDERS, account: APP, subjects: ["orders.>"], replicas: 2, placement: near }
+  - { name: ORDERS, account: APP, subjects: ["orders.>"], replicas: 2, placement: near, renamed_from: SALES }
