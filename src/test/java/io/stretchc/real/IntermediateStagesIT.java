@@ -44,6 +44,7 @@ final class IntermediateStagesIT {
             cluster.change(Map.of(OLD_LOGIN, NEW_LOGIN));
             StagedPlan plan = plan(cluster);
             assertThat(plan.stages()).hasSize(2);
+            assertThat(plan.irreversibleStages()).containsExactly(plan.stages().get(0));
             assertThat(plan.plans().get(0).warnings()).anyMatch(text -> text.contains("routes require no password"));
 
             Map<String, List<ProcessHandle>> before = cluster.processes();
