@@ -1,7 +1,7 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -65,7 +65,8 @@ final class SnapshotForecast {
         List<Gap> gaps = before.gaps().stream()
                 .filter(gap -> started.stream().noneMatch(gap::isAboutServer))
                 .filter(gap -> start.meta().peers().stream()
-                        .noneMatch(peer -> gap.isAboutServer(peer) && !end.meta().peers().contains(peer)))
+                        .noneMatch(peer ->
+                                gap.isAboutServer(peer) && !end.meta().peers().contains(peer)))
                 .toList();
         return before.with(servers, meta, new StreamForecast(input, plan, start, end, restarted).streams())
                 .withGaps(gaps);

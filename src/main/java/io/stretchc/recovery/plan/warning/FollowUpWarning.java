@@ -46,7 +46,8 @@ public sealed interface FollowUpWarning extends PlanWarning {
         @Override
         public String text() {
             return Messages.format(
-                    "%s [does|do] not exist yet. A later stage creates [it|them], or else `stretchc plan TOPOLOGY`.", streams);
+                    "%s [does|do] not exist yet. A later stage creates [it|them], or else `stretchc plan TOPOLOGY`.",
+                    streams);
         }
     }
 
