@@ -98,10 +98,13 @@ class PlanBaselineTest {
     @Test
     void anImpossibleChangeIsRefusedAlthoughALeaderCouldMove() throws IOException {
         ClusterFixture cluster = running("after");
-        cluster.stream("foo").storage = "memory";
+        cluster.stream("foo").retention = "workqueue";
         cluster.stream("foo").leader = "us_1";
 
-        assertThat(plan(cluster).exit()).isEqualTo(4);
+        Invocation plan = plan(cluster);
+
+        assertThat(plan.exit()).isEqualTo(4);
+        assertThat(plan.err()).contains("`retention`");
     }
 
     @Test
