@@ -93,7 +93,10 @@ final class DifferentGapsIT {
             assertThat(stopped.err()).as("%s", stopped).contains("--compare APP/HIDDEN");
             assertThat(cluster.peersOf(HIDDEN.stream())).isEqualTo(SERVERS);
             assertSucceeds(cluster.plan("--compare", "APP/HIDDEN"));
-            assertThat(cluster.lastPlan().losses()).anyMatch(loss -> loss.countDeleted() == 1);
+            assertThat(cluster.lastPlans())
+                    .extracting(stage -> stage.scenario().word())
+                    .containsExactly("refill", "converge");
+            assertThat(cluster.lastPlans().get(0).losses()).anyMatch(loss -> loss.countDeleted() == 1);
         }
     }
 
