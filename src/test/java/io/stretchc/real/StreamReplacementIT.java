@@ -145,7 +145,7 @@ final class StreamReplacementIT {
             try (var billing = start(client, "BILLS", "INVOICES")) {
                 assertThat(cluster.tryPlan().code()).isZero();
 
-                Process damaged = startAndFreezeWhileCopying(cluster, client);
+                Process damaged = startAndFreezeWhileCopying(cluster, client, "INVOICES");
                 assertThat(configOf(client, "INVOICES").path("mirror_direct").asBoolean())
                         .isFalse();
                 client.succeed("STREAM.MSG.DELETE.INVOICES", "{\"seq\":12}");
@@ -156,7 +156,7 @@ final class StreamReplacementIT {
                         .isTrue();
                 billing.awaitTraffic();
 
-                Process repeated = startAndFreezeWhileCopying(cluster, client);
+                Process repeated = startAndFreezeWhileCopying(cluster, client, "INVOICES");
                 client.succeed("STREAM.MSG.DELETE.BILLS", "{\"seq\":13}");
                 List<JsonNode> bills = client.messages("BILLS").stream()
                         .filter(message -> message.path("seq").asInt() <= HISTORY)
@@ -170,14 +170,45 @@ final class StreamReplacementIT {
         }
     }
 
+    @Test
+    @Tag("long")
+    void aMessageThatIsDeletedOnTheWayBackStaysDeleted(@TempDir Path home) throws Exception {
+        try (var cluster = new EditedCluster(home, "2.15.4", PORTS + 80);
+                var client = new ApiClient(cluster.connect("app", Operator.APP_PASSWORD))) {
+            create(cluster, client, "ORDERS", REPLICATED + ",\"storage\":\"memory\"");
+            List<JsonNode> orders = client.messages("ORDERS").stream()
+                    .filter(message -> message.path("seq").asInt() != 12)
+                    .toList();
+            declare(cluster, "{ name: ORDERS, account: APP, replicas: 3, storage: file }");
+            try (var ordering = start(client, "ORDERS")) {
+                assertThat(cluster.tryPlan().code()).isZero();
+                Process first = startAndFreezeWhileCopying(cluster, client, "ORDERS");
+                client.succeed("STREAM.MSG.DELETE.ORDERS", "{\"seq\":12}");
+                assertThat(thaw(first)).isEqualTo(5);
+
+                Process resumed = cluster.start(Main.class, cluster.applyArguments(), "apply.log");
+                assertThat(resumed.waitFor()).isEqualTo(5);
+                assertThat(cluster.file("apply.log")).content().contains("lacks message 12");
+                assertThat(client.messages("ORDERS")).startsWith(orders.toArray(JsonNode[]::new));
+
+                client.succeed("STREAM.MSG.DELETE.STRETCHC_REPLACING_ORDERS", "{\"seq\":12}");
+                cluster.apply();
+
+                assertKept(client, "ORDERS", orders, ordering);
+            }
+            assertSettled(cluster, client, "ORDERS");
+        }
+    }
+
     /** The mirror copies the history while {@code apply} is suspended, several observations before it parks the origin. */
-    private static Process startAndFreezeWhileCopying(EditedCluster cluster, ApiClient client) throws Exception {
-        Subscription creations = client.connection().subscribe("$JS.API.STREAM.CREATE.INVOICES");
+    private static Process startAndFreezeWhileCopying(EditedCluster cluster, ApiClient client, String copy)
+            throws Exception {
+        Subscription creations = client.connection().subscribe("$JS.API.STREAM.CREATE." + copy);
         Process apply = cluster.start(Main.class, cluster.applyArguments(), "apply.log");
         await().until(() -> creations.nextMessage(ApiClient.TIMEOUT) != null && signal(apply, "-STOP"));
         creations.unsubscribe();
         await().until(() ->
-                cluster.api("STREAM.INFO.INVOICES", "").at("/state/last_seq").asInt() > HISTORY);
+                cluster.api("STREAM.INFO." + copy, "").at("/state/last_seq").asInt() > HISTORY);
         return apply;
     }
 

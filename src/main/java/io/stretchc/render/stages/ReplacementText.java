@@ -54,9 +54,9 @@ record ReplacementText(StreamReplacement replacement) {
         long seconds = FIXED_SECONDS
                 + Math.max(replacement.messages() / MESSAGES_PER_SECOND, replacement.bytes() / BYTES_PER_SECOND);
         String wait = replacement.keepsName()
-                ? Messages.format(
-                        "Readers wait while the messages are copied back, for an estimated %s s, and must then subscribe again.",
-                        seconds)
+                ? Messages.format("""
+                        Readers wait while the messages are copied back, for an estimated %s s, and must then subscribe again. \
+                        Meanwhile, a client that gets, deletes or purges messages finds only those that are copied.""", seconds)
                 : Messages.format(
                         "Readers wait for some seconds, and must then use the name `%s`.",
                         replacement.stream().name());

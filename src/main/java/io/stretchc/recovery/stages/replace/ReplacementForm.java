@@ -74,7 +74,7 @@ public record ReplacementForm(String json) {
         return isParked() && findMark(INPUT_KEY).isPresent();
     }
 
-    /** Returns the last sequence of a parked origin, once its copy was compared with it up to there. */
+    /** Returns the sequence up to which a parked origin and its promoted copy were compared. */
     public Optional<Long> findCopiedEnd() {
         return findMark(END_KEY)
                 .filter(end -> isParked() && end.matches("\\d{1,18}"))

@@ -83,6 +83,26 @@ final class ReplacementComparison {
         return left;
     }
 
+    /**
+     * Requires that a copy with the name that clients use can be discarded. It is the only record of what they have deleted in it,
+     * and a new copy would have those messages again.
+     */
+    void requireNoOwnDeletions(AccountStreams.Reading unfinished) throws ApplyFailure, QueryFault {
+        // The later sequences of a promoted copy were used to register message IDs.
+        long end = unfinished.form().findCopiedEnd().orElse(unfinished.lastSequence());
+        session.await(PATIENCE, () -> {
+            SequenceSet copied = streams.readSequences(copy).stored();
+            SequenceSet missing =
+                    streams.readSequences(origin).stored().upTo(end).minus(copied);
+            return missing.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Messages.format("""
+                            stream `%s` lacks message %s of `%s`, and copying it again would undo a deletion. If a client has \
+                            deleted or purged messages in `%s`, repeat that in `%s`. Otherwise delete stream `%s`, which is only \
+                            a copy""", copy, missing.first(), origin, copy, origin, copy));
+        });
+    }
+
     private String describeMissing(long sequence) {
         return Messages.format(
                 "its copy `%s` lacks message %s. If a client has deleted it there, delete it in `%s` too",

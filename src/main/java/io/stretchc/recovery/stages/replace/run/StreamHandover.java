@@ -79,9 +79,12 @@ final class StreamHandover {
         if (!form.restored().equals(form)) {
             streams.update(form.restored());
         }
-        if (streams.find(copy)
-                .filter(found -> found.form().isCopyOf(origin) && !found.form().isOpen())
-                .isPresent()) {
+        Optional<AccountStreams.Reading> unfinished = streams.find(copy)
+                .filter(found -> found.form().isCopyOf(origin) && !found.form().isOpen());
+        if (unfinished.isPresent()) {
+            if (isFromTemporary()) {
+                comparison.requireNoOwnDeletions(unfinished.get());
+            }
             streams.delete(copy);
         }
     }
@@ -181,7 +184,7 @@ final class StreamHandover {
     }
 
     private void promote(ReplacementForm open, RecentIds ids, long end) throws ApplyFailure, QueryFault {
-        streams.update(open.asPromoted());
+        streams.update(open.asPromoted().copiedUpTo(end));
         consumers.pauseOthers();
         Optional<String> problem = streams.registerMessageIds(copy, origin, ids, end);
         // On the way back from the temporary stream, a failure would leave the readers without a stream.
