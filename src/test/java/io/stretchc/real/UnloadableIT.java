@@ -144,21 +144,12 @@ final class UnloadableIT {
         }
     }
 
-    @Test
-    @Tag("slow")
-    void restartIsNoSuccessWhileAnOlderServerLeavesAStreamUnloaded(@TempDir Path home) throws Exception {
-        restartWithoutRaisingLimits("2.10.27", home);
-    }
-
+    /** 2.9.25 cannot be asked which streams it should run, so they only look lost. */
     @ParameterizedTest
     @Tag("long")
-    @ValueSource(strings = {"2.9.25", "2.11.17"})
-    void restartIsNoSuccessOnOtherOlderVersions(String version, @TempDir Path home) throws Exception {
-        restartWithoutRaisingLimits(version, home);
-    }
-
-    /** 2.9.25 cannot be asked which streams it should run, so they only look lost. */
-    private static void restartWithoutRaisingLimits(String version, Path home) throws Exception {
+    @ValueSource(strings = {"2.9.25", "2.10.27", "2.11.17"})
+    void restartIsNoSuccessWhileAnOlderServerLeavesAStreamUnloaded(String version, @TempDir Path home)
+            throws Exception {
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape(version, 3, FIRST_PORT), home)) {
             cluster.createStream("AUDIT", "subjects: [audit], num_replicas: 1");
             await().until(() -> cluster.publish("audit", 10));
