@@ -10,6 +10,7 @@ import io.nats.client.Dispatcher;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
 import io.stretchc.cli.Main;
+import io.stretchc.nats.MessageIdRegistration;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
@@ -37,6 +38,7 @@ final class StreamReplacementIT {
     private static final int PORTS = 25_800;
     private static final String ACCOUNTS = "accounts:";
     private static final String REPLICATED = "\"num_replicas\":3";
+    private static final String TEMPORARY = "STRETCHC_REPLACING_ORDERS";
     private static final int HISTORY = 20;
 
     @Test
@@ -191,11 +193,48 @@ final class StreamReplacementIT {
                 assertThat(cluster.file("apply.log")).content().contains("lacks message 12");
                 assertThat(client.messages("ORDERS")).startsWith(orders.toArray(JsonNode[]::new));
 
-                client.succeed("STREAM.MSG.DELETE.STRETCHC_REPLACING_ORDERS", "{\"seq\":12}");
+                client.succeed("STREAM.MSG.DELETE." + TEMPORARY, "{\"seq\":12}");
                 cluster.apply();
 
                 assertKept(client, "ORDERS", orders, ordering);
             }
+            assertSettled(cluster, client, "ORDERS");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void tooManyMessageIdsOnTheWayBackStopTheReplacement(@TempDir Path home) throws Exception {
+        try (var cluster = new EditedCluster(home, "2.15.4", PORTS + 80);
+                var client = new ApiClient(cluster.connect("app", Operator.APP_PASSWORD))) {
+            create(cluster, client, "ORDERS", REPLICATED + ",\"storage\":\"memory\"");
+            client.store("ORDERS.old", "last");
+            declare(cluster, "{ name: ORDERS, account: APP, replicas: 3, storage: file }");
+            assertThat(cluster.tryPlan().code()).isZero();
+            Process first = startAndFreezeWhileCopying(cluster, client, "ORDERS");
+            for (int number = 0; number < MessageIdRegistration.MAX_MESSAGES; number++) {
+                client.connection().publish("ORDERS.burst", new byte[0]);
+                if (number % 1000 == 999) {
+                    client.store("ORDERS.burst", "", "Nats-Msg-Id", "burst" + number);
+                }
+            }
+            long messages = client.state(TEMPORARY).path("messages").asLong();
+
+            assertThat(thaw(first)).isEqualTo(5);
+            assertThat(cluster.file("apply.log")).content().contains("would not recognize all duplicates", TEMPORARY);
+            assertThat(client.send("ORDERS.old", "again", "Nats-Msg-Id", "old5")
+                            .path("duplicate")
+                            .asBoolean())
+                    .isTrue();
+
+            client.succeed(
+                    "STREAM.UPDATE." + TEMPORARY,
+                    JsonText.toLine(((ObjectNode) configOf(client, TEMPORARY))
+                            .put("duplicate_window", Duration.ofSeconds(1).toNanos())));
+            cluster.apply();
+
+            assertThat(client.state("ORDERS").path("messages").asLong()).isEqualTo(messages);
+            assertThat(takeNext(client, "ORDERS")).isEqualTo(8);
             assertSettled(cluster, client, "ORDERS");
         }
     }

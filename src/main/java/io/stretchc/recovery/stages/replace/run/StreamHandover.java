@@ -187,16 +187,11 @@ final class StreamHandover {
         streams.update(open.asPromoted().copiedUpTo(end));
         consumers.pauseOthers();
         Optional<String> problem = streams.registerMessageIds(copy, origin, ids, end);
-        // On the way back from the temporary stream, a failure would leave the readers without a stream.
-        if (problem.isPresent() && !isFromTemporary()) {
-            throw ApplyFailure.stopped(
-                    ApplyFailure.Reason.CALL_FAILED,
-                    "its copy would not recognize all duplicates: %s. A shorter `duplicate_window` leaves fewer IDs to register",
-                    problem.get());
+        if (problem.isPresent()) {
+            throw ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, """
+                    its copy would not recognize all duplicates: %s. A shorter `duplicate_window` of stream `%s` leaves fewer \
+                    IDs to register""", problem.get(), origin);
         }
-        problem.ifPresent(cause -> session.listener()
-                .say(Messages.format(
-                        "Warning: stream `%s` may store a message again that a publisher repeats: %s.", copy, cause)));
     }
 
     private void requireUnchanged(ReplacementForm open, long end) throws ApplyFailure, QueryFault {
