@@ -231,6 +231,11 @@ public final class ReplicaReadings {
             return min(value) > other.max(value);
         }
 
+        /** Returns by how much a value has risen above its first reading. */
+        long growthOf(ToLongFunction<Replica> value) {
+            return max(value) - value.applyAsLong(readings.get(0));
+        }
+
         boolean hasGaps() {
             return max(Replica::countGaps) > 0;
         }
@@ -267,10 +272,20 @@ public final class ReplicaReadings {
             if (startsLater && isStartExplainedByLimits()) {
                 return hasMoreGaps();
             }
-            return startsLater
-                    || hasMoreGaps()
-                    || own.isAlwaysAbove(other, Replica::countRemoved)
-                    || hasFewerMessages();
+            return startsLater || hasMoreGaps() || hasRemovedMore(Replica::countRemoved) || hasFewerMessages();
+        }
+
+        /** Returns whether a count of removed messages is always higher, also once the other replica has made up its delay. */
+        private boolean hasRemovedMore(ToLongFunction<Replica> count) {
+            return own.min(count) > other.max(count) + findDelayOfOther(count);
+        }
+
+        /**
+         * Returns how far a count of the other replica has fallen behind during the readings. Its removals of acknowledged
+         * messages can pause while it stores new ones, and its gaps vanish when it is the first to remove the oldest message.
+         */
+        private long findDelayOfOther(ToLongFunction<Replica> count) {
+            return isConsumedAway(stream) ? Math.max(0, own.growthOf(count) - other.growthOf(count)) : 0;
         }
 
         /**
@@ -350,14 +365,14 @@ public final class ReplicaReadings {
             boolean startsNoEarlier = own.max(Replica::startSequence) >= other.min(Replica::startSequence);
             boolean isOnlyLarger =
                     own.min(Replica::messages) > other.max(Replica::messages) && !isAtByteLimit(other.observed());
-            return own.isAlwaysAbove(other, Replica::countGaps)
-                    && (startsNoEarlier || (!other.hasGaps() && !isOnlyLarger));
+            return hasRemovedMore(Replica::countGaps) && (startsNoEarlier || (!other.hasGaps() && !isOnlyLarger));
         }
 
         /** In a bucket whose keys are overwritten, all sequences move quickly, but the count does not. */
         private boolean hasFewerMessages() {
-            return other.hasGaps()
-                    && (other.isAlwaysAbove(own, Replica::messages) || (hasFewerInEachReading() && !hasOtherShrunk()));
+            boolean hasAlwaysFewer =
+                    other.min(Replica::messages) > own.max(Replica::messages) + findDelayOfOther(Replica::countRemoved);
+            return other.hasGaps() && (hasAlwaysFewer || (hasFewerInEachReading() && !hasOtherShrunk()));
         }
 
         boolean mayDeletionsHideDifference() {

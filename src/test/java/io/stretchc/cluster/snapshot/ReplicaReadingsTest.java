@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,6 +234,41 @@ final class ReplicaReadingsTest {
         ReplicaReadings readings = firstReading("workqueue", "", withOneLarger(179, 180));
 
         assertThat(readings.followedBy(withOneLarger(178, 180)).conclude()).contains(ComparedReplicas.MATCHING);
+    }
+
+    @Test
+    void aFollowerThatPausesItsRemovalsMakesNoOtherIncomplete() {
+        assertThat(compareWhileConsuming(40, round -> replica(2, 40 + 2L * round, 573, 781 + 2L * round)))
+                .isEqualTo(ComparedReplicas.MATCHING);
+    }
+
+    /** Each server looks for messages without interest by its own timer. */
+    @Test
+    void aFollowerThatIsTheFirstToRemoveOldMessagesMakesNoOtherIncomplete() {
+        assertThat(lackingIn(compareWhileConsuming(40, round -> {
+                    long last = 781 + 2L * round;
+                    return round == 0 ? replica(2, 40, 573, last) : replica(2, 1, last, last);
+                })))
+                .doesNotContain(SERVERS.get(0), SERVERS.get(1));
+    }
+
+    @Test
+    void aLossIsFoundWhileConsumersAcknowledge() {
+        assertThat(lackingIn(compareWhileConsuming(20, round -> replica(2, 40, 573, 781 + 2L * round))))
+                .containsExactly(SERVERS.get(0), SERVERS.get(1));
+    }
+
+    /** Two replicas of an interest stream keep old messages, remove each new one, and are slightly ahead of the third. */
+    private static ComparedReplicas compareWhileConsuming(long messages, IntFunction<Replica> third) {
+        IntFunction<List<Replica>> reading = round -> List.of(
+                replica(0, messages, 573, 784 + 2L * round),
+                replica(1, messages, 573, 782 + 2L * round),
+                third.apply(round));
+        ReplicaReadings readings = firstReading("interest", "", reading.apply(0));
+        for (int round = 1; round < ReplicaReadings.CONCLUSIVE_COUNT; round++) {
+            readings = readings.followedBy(reading.apply(round));
+        }
+        return readings.conclude().orElseThrow();
     }
 
     private static List<Replica> withOneLarger(long messages, long last) {
