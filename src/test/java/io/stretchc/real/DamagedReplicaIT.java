@@ -136,8 +136,9 @@ final class DamagedReplicaIT {
             assertThat(cluster.peersOf(STREAM)).containsExactly("n1", "n2", "n3");
 
             assertSucceeds(cluster.plan());
-            assertThat(cluster.lastPlan().needsApprovalById()).isTrue();
-            assertThat(cluster.lastPlan().steps())
+            Plan repair = cluster.lastPlans().get(0);
+            assertThat(repair.needsApprovalById()).isTrue();
+            assertThat(repair.steps())
                     .anyMatch(step -> step.action().equals(new CopyStores(List.of(new ServerName("n1")))));
         }
     }
