@@ -88,7 +88,7 @@ final class ReplacementComparison {
      * and a new copy would have those messages again.
      */
     void requireNoOwnDeletions(AccountStreams.Reading unfinished) throws ApplyFailure, QueryFault {
-        // The later sequences of a promoted copy were used to register message IDs.
+        // In a promoted copy, the later sequences belong to the placeholders of message IDs.
         long end = unfinished.form().findCopiedEnd().orElse(unfinished.lastSequence());
         session.await(PATIENCE, () -> {
             SequenceSet copied = streams.readSequences(copy).stored();
