@@ -110,13 +110,29 @@ final class LedgerApplication implements AutoCloseable {
 
     /** Stops writing, and asserts that the worker has received every acknowledged message, in order and once. */
     void assertWorkedOffOnce() {
+        List<String> expected = stopAndDrain();
+        assertThat(received).as(subject).isEqualTo(expected);
+    }
+
+    /** The same across restarts, which can lose an acknowledgement: a message may then follow itself. */
+    void assertWorkedOffInOrder() {
+        List<String> expected = stopAndDrain();
+        assertThat(IntStream.range(0, received.size())
+                        .filter(index -> index == 0 || !received.get(index).equals(received.get(index - 1)))
+                        .mapToObj(received::get))
+                .as(subject)
+                .isEqualTo(expected);
+    }
+
+    /** Returns the acknowledged messages, when the last has been received. */
+    private List<String> stopAndDrain() {
         isStopped = true;
         await().until(writer::isDone);
         List<String> expected = IntStream.range(0, acknowledged.size())
                 .mapToObj(number -> prefix + number)
                 .toList();
         await().until(() -> received.contains(expected.get(expected.size() - 1)));
-        assertThat(received).as(subject).isEqualTo(expected);
+        return expected;
     }
 
     /** Returns the sequence with which each payload was acknowledged. */

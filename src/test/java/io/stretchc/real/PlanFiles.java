@@ -36,6 +36,14 @@ final class PlanFiles {
         }
     }
 
+    static int countReplacements(Path file) throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            return StagedPlanCodec.isAtStartOf(in)
+                    ? StagedPlanCodec.read(in, 1 << 24).plan().replacements().size()
+                    : 0;
+        }
+    }
+
     /** Returns the entry of the loss report for a stream, as {@code show} prints it in JSON. */
     static JsonNode readLoss(Path plan, String stream) {
         JsonNode shown = CommandRun.run(Map.of(), "show", plan.toString(), "--format", "json")
