@@ -2,7 +2,6 @@ package io.stretchc.driver;
 
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.Trait;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +53,7 @@ public enum Capability {
         if (action.installs() != null) {
             required.add(INSTALL);
         }
-        if (restarts && (changesFile || action.is(Trait.COMPATIBLE_WITH_OLDER_SERVERS))) {
+        if (restarts && (changesFile || ServerFile.changesFeatureFlag(action))) {
             required.add(DEPLOY);
         }
         if (restarts || action.stoppedServer() != null) {

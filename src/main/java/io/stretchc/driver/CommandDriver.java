@@ -170,7 +170,10 @@ public record CommandDriver(
 
     @Override
     public Outcome restart(RestartServer action, boolean isReachable) {
-        return execute(action, () -> manualDriver.restart(action, isReachable));
+        return execute(
+                action,
+                () -> manualDriver.restart(action, isReachable),
+                file -> ServerFile.updateFeatureFlag(file, action));
     }
 
     @Override
@@ -178,7 +181,7 @@ public record CommandDriver(
         return execute(
                 action,
                 () -> manualDriver.upgrade(action, isReachable),
-                file -> ServerFile.addFeatureFlag(file, action));
+                file -> ServerFile.updateFeatureFlag(file, action));
     }
 
     /**

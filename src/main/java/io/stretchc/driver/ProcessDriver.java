@@ -286,7 +286,7 @@ public final class ProcessDriver implements LocalDriver {
                         "The server was not stopped. " + problem.get().text());
             }
             new ConfigurationHistory(declared.configuration()).keep();
-            if (ServerFile.addFeatureFlag(declared.configuration(), action) instanceof Outcome.Failed failure) {
+            if (ServerFile.updateFeatureFlag(declared.configuration(), action) instanceof Outcome.Failed failure) {
                 return failure;
             }
             restarts.put(name, restart);

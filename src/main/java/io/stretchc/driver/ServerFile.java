@@ -65,24 +65,32 @@ public final class ServerFile {
         }
     }
 
-    /**
-     * Adds the feature flag that keeps servers of older versions from crashing beside this one, if the action needs it.
-     */
-    public static Outcome addFeatureFlag(Path file, Action action) {
-        if (!action.is(Trait.COMPATIBLE_WITH_OLDER_SERVERS)) {
+    static boolean changesFeatureFlag(Action action) {
+        return action.is(Trait.COMPATIBLE_WITH_OLDER_SERVERS) || action.is(Trait.REMOVES_FEATURE_FLAG);
+    }
+
+    /** Adds or removes the feature flag of {@link UpgradeServer}, if the action does. */
+    public static Outcome updateFeatureFlag(Path file, Action action) {
+        if (!changesFeatureFlag(action)) {
             return new Outcome.Acted("");
         }
         return edit(
                 file,
                 Objects.requireNonNull(action.server()),
-                text -> Optional.of(withFeatureFlag(text)),
-                "Added the feature flag to " + file + ".");
+                text -> Optional.of(withFeatureFlagOf(action, text)),
+                (action.is(Trait.REMOVES_FEATURE_FLAG)
+                                ? "Removed the feature flag from "
+                                : "Added the feature flag to ")
+                        + file + ".");
     }
 
-    /** Returns a configuration that ends with the feature flag of {@link UpgradeServer}. */
-    public static String withFeatureFlag(String text) {
-        String line = UpgradeServer.FLAG + "\n";
-        return text.endsWith(line) ? text : text.stripTrailing() + "\n" + line;
+    /** Returns the configuration that a restart or an upgrade leaves, with or without the feature flag. */
+    public static String withFeatureFlagOf(Action action, String text) {
+        String line = "\n" + UpgradeServer.FLAG + "\n";
+        if (action.is(Trait.REMOVES_FEATURE_FLAG)) {
+            return text.replace(line, "\n");
+        }
+        return !changesFeatureFlag(action) || text.endsWith(line) ? text : text.stripTrailing() + line;
     }
 
     private static String withoutTags(String text) {

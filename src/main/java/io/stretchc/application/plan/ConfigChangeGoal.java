@@ -28,6 +28,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Forecast;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -48,6 +49,7 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
     private final Restarts restarts;
     private final Set<String> printedNotices = new HashSet<>();
     private List<ServerName> unseen = List.of();
+    private boolean upgradesDirectly;
 
     /**
      * Creates the goal.
@@ -66,6 +68,20 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
     /** Returns the goal without options: change the whole cluster, starting from what its servers report. */
     public static ConfigChangeGoal withDefaults(Console console) {
         return new ConfigChangeGoal(console, null, List.of(), Restarts.AS_NEEDED);
+    }
+
+    /** Returns this goal with an upgrade that skips an intermediate version. */
+    public ConfigChangeGoal withDirectUpgrade() {
+        var goal = new ConfigChangeGoal(console, from, targets, restarts);
+        goal.upgradesDirectly = true;
+        return goal;
+    }
+
+    /** Returns a scenario of the decision table as the operator wants it. */
+    Scenario withOptions(Scenario scenario) {
+        return upgradesDirectly && scenario instanceof Scenario.Upgrade upgrade
+                ? new Scenario.Upgrade(upgrade.to(), /* direct= */ true)
+                : scenario;
     }
 
     /**

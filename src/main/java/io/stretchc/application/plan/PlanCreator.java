@@ -130,9 +130,14 @@ public final class PlanCreator {
             return Optional.empty();
         }
 
-        /** Returns whether further stages follow the first plan, until the cluster matches the topology. */
+        /** Returns whether further stages may follow the first plan. */
         default boolean hasStages() {
             return false;
+        }
+
+        /** Returns whether the cluster matches the topology after the last stage. */
+        default boolean reachesTopology() {
+            return hasStages();
         }
 
         /** Plans the next of these stages. */
@@ -163,11 +168,7 @@ public final class PlanCreator {
      * @param direct whether to skip the intermediate version that the upgrade would otherwise go through
      */
     public Goal upgradeGoal(ServerVersion to, boolean direct) {
-        return (topology, input) -> {
-            // Ends the command if the topology has errors on the new version, on which servers would not start.
-            LiveTopology.loadFor(to, request.file(), console);
-            return Planner.plan(input, new Scenario.Upgrade(to, direct));
-        };
+        return new UpgradeGoal(console, request.file(), new Scenario.Upgrade(to, direct));
     }
 
     /**

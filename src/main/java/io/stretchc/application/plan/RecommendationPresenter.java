@@ -145,7 +145,7 @@ public record RecommendationPresenter(
                 .orElse(Set.of());
         return new ScenarioSelector(
                 input,
-                (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, scenario)),
+                (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, change.withOptions(scenario))),
                 lost -> verifier.verify(input, change.planWithout(lost, topology, forecast)),
                 unreachableHosts);
     }

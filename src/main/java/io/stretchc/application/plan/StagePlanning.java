@@ -6,6 +6,7 @@ import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.hosts.HostSteps;
 import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.simulate.PlanVerifier;
@@ -14,6 +15,7 @@ import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.stages.planning.StageSequence;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +72,7 @@ final class StagePlanning implements StageSequence.Planning {
         if (sequence.stages().isEmpty()) {
             return Stages.of(Objects.requireNonNullElse(sequence.refusal(), first));
         }
-        if (goal.hasStages() && sequence.refusal() == null) {
+        if (goal.reachesTopology() && sequence.refusal() == null) {
             return new Stages(first, sequence.stages(), null);
         }
         List<String> changes = goal.findChangeGoal()
@@ -90,7 +92,15 @@ final class StagePlanning implements StageSequence.Planning {
     @Override
     public PlanResult planNext(Forecast forecast) {
         try {
-            return complete(goal.planAfter(cluster.topology(), forecast), forecast);
+            Plan last = forecast.plans().isEmpty()
+                    ? null
+                    : forecast.plans().get(forecast.plans().size() - 1);
+            PlanResult next = Optional.ofNullable(last)
+                    .flatMap(plan -> Planner.findScenarioAfter(
+                            plan, forecast.input().topology().backbone()))
+                    .map(removal -> Planner.plan(forecast.input(), removal))
+                    .orElseGet(() -> goal.planAfter(cluster.topology(), forecast));
+            return complete(next, forecast);
         } catch (UnsafePlanException bug) {
             PlannerBugReport.lines(bug).forEach(LOG::debug);
             return StageSequence.UNFORESEEABLE;

@@ -249,7 +249,10 @@ public final class ApplyCommand extends AbstractCommand {
             ApplicableStages.Opener opener =
                     (context, applicable) -> new StagedApply(context, applicable, placement::plan);
             return new ApplyRun(console, options, new ApplicableStages(plan, saved.id(), opener))
-                    .run(new UndeployedChanges(console, options.connection())::check);
+                    .run(
+                            plan.onlyUpgrades()
+                                    ? ApplyRun.FollowUp.NONE
+                                    : new UndeployedChanges(console, options.connection())::check);
         }
         checkPauseAfter(stages, options.file());
         if (backupTarget != null || console.siteView() != null) {

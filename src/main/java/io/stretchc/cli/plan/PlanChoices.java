@@ -41,8 +41,8 @@ final class PlanChoices {
             "Backup directory. A stream with no surviving replica is restored from its newest complete backup.";
     static final String RESTART_HELP =
             "Force a rolling restart of all servers, or those of --target, even if nothing changed.";
-    static final String DIRECT_HELP = "set a feature flag instead of going through an intermediate version. Remove the"
-            + " flag afterwards with `stretchc plan --restart`.";
+    static final String DIRECT_HELP = "set a feature flag instead of going through an intermediate version. A second"
+            + " stage removes the flag.";
     static final String TECHNIQUE_HELP = "How to restore the meta quorum: arbiter, new-servers, stand-ins or rescue"
             + " (default: the best one for the server version).";
 
@@ -102,7 +102,7 @@ final class PlanChoices {
             description = "Reboot all hosts, or those of --target, one at a time. Needs the SSH driver.")
     private boolean reboot;
 
-    @Option(names = "--direct", description = "With --upgrade-to: " + DIRECT_HELP)
+    @Option(names = "--direct", description = "For an upgrade: " + DIRECT_HELP)
     boolean direct;
 
     @Option(
@@ -146,7 +146,7 @@ final class PlanChoices {
             throws CredentialsException {
         List<PlanCreator.Goal> overridingGoals = overrides.goals(console, oldTopology);
         checkUsage(overridingGoals.size());
-        var change = new ConfigChangeGoal(console, oldTopology, targets, chooseRestarts());
+        var change = createChangeGoal(console);
         Optional<PlanCreator.Goal> stageGoal = findSingleStage().map(stage -> goalOf(stage, change));
         String file = options.connectionOptions.chooseTopologyFile(console, topologyArgument);
         Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, file);
@@ -227,13 +227,18 @@ final class PlanChoices {
             return creator.createSitePlans((siteConsole, siteCreator) -> siteCreator.upgradeGoal(version, direct));
         }
         SiteGoal change = (siteConsole, siteCreator) -> {
-            var goal = new ConfigChangeGoal(siteConsole, oldTopology, List.of(), chooseRestarts());
+            var goal = createChangeGoal(siteConsole);
             return restart || reboot ? goal : siteCreator.recommendedGoal(goal);
         };
         if (lostSite.isPresent()) {
             return creator.createPlanWithout(lostSite.get(), change);
         }
         return restart || reboot ? creator.createSitePlans(change) : creator.createNextPlan(change);
+    }
+
+    private ConfigChangeGoal createChangeGoal(Console console) {
+        var change = new ConfigChangeGoal(console, oldTopology, targets, chooseRestarts());
+        return direct ? change.withDirectUpgrade() : change;
     }
 
     private Restarts chooseRestarts() {
@@ -249,7 +254,6 @@ final class PlanChoices {
 
     private void checkUsage(int overridingGoals) {
         require(!(restart && reboot), "Use only one of --restart and --reboot.");
-        require(!direct || upgradeVersion != null, "--direct needs --upgrade-to.");
         require(successor == null || !lost.isEmpty(), "--by needs --lost.");
         require(
                 successor == null || only == null || only == SingleStage.REPLACE,
@@ -272,6 +276,11 @@ final class PlanChoices {
                 "Use only one of --lost, --unavailable, --drain, --upgrade-to, --rebuild, --rejoin,"
                         + " --remove-stale-peers, --rebalance, --prune, --first-deployment, and --target, --restart or"
                         + " --reboot.");
+        require(
+                !direct
+                        || upgradeVersion != null
+                        || ((goals == 0 || !lost.isEmpty()) && findSingleStage().isEmpty()),
+                "--direct needs a plan that can have an upgrade: plain `plan`, --lost or --upgrade-to.");
         findSingleStage().ifPresent(stage -> checkUsageOf(stage, goals));
     }
 

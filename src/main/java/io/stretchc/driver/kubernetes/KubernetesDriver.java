@@ -249,7 +249,7 @@ final class KubernetesDriver implements ServerRuntime {
     public Outcome restart(RestartServer action, boolean isReachable) {
         return attempt(action, (server, objects) -> {
             // This also installs the boot check of a pod that has none yet.
-            install(server, objects, requireFile(server, objects));
+            install(server, objects, ServerFile.withFeatureFlagOf(action, requireFile(server, objects)));
             rollbackOf(server).restartOrRollBack();
             return "Restarted " + server.describe() + ".";
         });
@@ -259,8 +259,7 @@ final class KubernetesDriver implements ServerRuntime {
     @Override
     public Outcome upgrade(UpgradeServer action, boolean isReachable) {
         return attempt(action, (server, objects) -> {
-            String installed = requireFile(server, objects);
-            install(server, objects, action.usesFeatureFlag() ? ServerFile.withFeatureFlag(installed) : installed);
+            install(server, objects, ServerFile.withFeatureFlagOf(action, requireFile(server, objects)));
             if (server.workload().isStandby()) {
                 Release release = Release.findNear(server, hosts);
                 applyStandby(server, release, release.statefulSet().template().image());

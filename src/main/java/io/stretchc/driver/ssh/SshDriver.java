@@ -230,6 +230,15 @@ public final class SshDriver implements ServerRuntime {
     public Outcome restart(RestartServer action, boolean isReachable) {
         return attempt(() -> {
             ServerLocation location = locator.locate(action);
+            if (action.removesFeatureFlag()) {
+                HostReport report = inspectManaged(location);
+                HostScript script = newScript(location, report).call("begin_revision");
+                stageConfiguration(
+                        script,
+                        ServerFile.withFeatureFlagOf(
+                                action, report.server(location).configuration()));
+                run(location, script.call("test_stage").call("commit_revision"));
+            }
             rollbackOf(location).restartOrRollBack();
             return describe("Restarted", location);
         });
@@ -250,7 +259,8 @@ public final class SshDriver implements ServerRuntime {
             if (action.usesFeatureFlag()) {
                 stageConfiguration(
                         script,
-                        ServerFile.withFeatureFlag(report.server(location).configuration()));
+                        ServerFile.withFeatureFlagOf(
+                                action, report.server(location).configuration()));
             }
             run(location, script.call("test_stage").call("commit_revision"));
             rollbackOf(location).restartOrRollBack();

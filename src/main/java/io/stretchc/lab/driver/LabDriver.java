@@ -83,6 +83,12 @@ public record LabDriver(
     @Override
     public Outcome restart(RestartServer action, boolean isReachable) {
         return withServer(action.server(), action.role(), (lab, server) -> {
+            if (action.removesFeatureFlag()) {
+                new ConfigurationHistory(server.configuration()).keep();
+            }
+            if (ServerFile.updateFeatureFlag(server.configuration(), action) instanceof Outcome.Failed failure) {
+                return failure;
+            }
             Processes.stopCleanly(server);
             lab.start(List.of(server));
             return acted("Restarted", action.server(), "");
@@ -95,7 +101,7 @@ public record LabDriver(
             Path binary = binaries.of(action.to());
             Processes.stopCleanly(server);
             new ConfigurationHistory(server.configuration()).keep();
-            if (ServerFile.addFeatureFlag(server.configuration(), action) instanceof Outcome.Failed failure) {
+            if (ServerFile.updateFeatureFlag(server.configuration(), action) instanceof Outcome.Failed failure) {
                 return failure;
             }
             lab.start(List.of(lab.changeVersion(server, action.to(), binary)));

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.UnloadedReplicas;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.SiteName;
@@ -27,6 +28,7 @@ import io.stretchc.recovery.plan.failover.FallbackPlanner;
 import io.stretchc.recovery.plan.failover.RecoverPlanner;
 import io.stretchc.recovery.plan.hosts.StartPlanner;
 import io.stretchc.recovery.plan.maintenance.EvacuatePlanner;
+import io.stretchc.recovery.plan.maintenance.FlagRemovalPlanner;
 import io.stretchc.recovery.plan.maintenance.PurgePlanner;
 import io.stretchc.recovery.plan.maintenance.RebalancePlanner;
 import io.stretchc.recovery.plan.maintenance.ReplacePlanner;
@@ -68,6 +70,11 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     /** Returns the plan for a scenario, the reasons why there is none, or that there is nothing to do. */
     public static PlanResult plan(PlanInput input, Scenario scenario) {
         return scenario.accept(new Planner(input));
+    }
+
+    /** Returns the scenario that completes a plan, whatever the goal; empty if it needs none. */
+    public static Optional<Scenario> findScenarioAfter(Plan plan, ClusterModel cluster) {
+        return FlagRemovalPlanner.findScenarioAfter(plan, cluster);
     }
 
     @Override
@@ -181,6 +188,9 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     @Override
     public PlanResult upgrade(Scenario.Upgrade scenario) {
         var context = new PlanningContext(input.withCredentialsForDeclaredStreams(), null);
+        if (scenario.removesFlag()) {
+            return planIfAllowed(Purpose.UPGRADE, context, () -> new FlagRemovalPlanner(context, scenario));
+        }
         Purpose purpose =
                 UpgradePlanner.findStrandedServer(context, scenario.to()).isPresent()
                         ? Purpose.STRANDED_SERVER

@@ -455,11 +455,21 @@ public sealed interface Scenario {
      *
      * @param to the version of nats-server to install
      * @param direct whether to skip an intermediate version by setting a feature flag
+     * @param removesFlag whether this is the stage after such an upgrade, which restarts all servers without the flag
      */
     @JsonTypeName("upgrade")
     record Upgrade(
             @JsonProperty("to") ServerVersion to,
-            @JsonProperty("direct") @Stored(optional = true) boolean direct) implements Scenario {
+            @JsonProperty("direct") @Stored(optional = true) boolean direct,
+
+            @JsonProperty("removes_flag") @Stored(optional = true)
+            boolean removesFlag)
+            implements Scenario {
+        /** Creates the stage that installs the version. */
+        public Upgrade(ServerVersion to, boolean direct) {
+            this(to, direct, /* removesFlag= */ false);
+        }
+
         @Override
         public List<String> options() {
             return direct ? List.of("--direct", "--to", to.toString()) : List.of("--to", to.toString());
@@ -467,7 +477,9 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return Messages.format("Rolling upgrade to nats-server %s", to);
+            return removesFlag
+                    ? "Remove the feature flag of the direct upgrade"
+                    : Messages.format("Rolling upgrade to nats-server %s", to);
         }
 
         @Override

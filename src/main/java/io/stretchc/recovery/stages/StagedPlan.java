@@ -171,7 +171,7 @@ public record StagedPlan(
     /** Returns whether all sites have the whole topology afterwards, so that its revision counts as deployed. */
     public boolean deploysTopology() {
         if (!isMirrored()) {
-            return leftOut == null;
+            return leftOut == null && !onlyUpgrades();
         }
         SiteRoles last = isEmpty() ? roles : finalRoles().orElse(null);
         boolean reachesBothSites = last == null ? isEmpty() : !last.isStandbyLost();
@@ -184,6 +184,13 @@ public record StagedPlan(
                         .values()
                         .stream()
                         .allMatch(StagedPlan::deploysTopology);
+    }
+
+    /** Returns whether the plan is a direct upgrade, and has no other stage. */
+    public boolean onlyUpgrades() {
+        return !isEmpty()
+                && stages.stream()
+                        .allMatch(stage -> stage.plan() != null && stage.plan().scenario() instanceof Scenario.Upgrade);
     }
 
     private static boolean deploysTopology(List<Stage> ofSite) {
@@ -206,7 +213,9 @@ public record StagedPlan(
     public String title() {
         String primary = finalRoles().map(last -> last.primary().text()).orElse("");
         return switch (operation) {
-            case CONVERGE -> "Apply the topology to the cluster, in " + stages.size() + " stages";
+            case CONVERGE ->
+                (onlyUpgrades() ? stages.get(0).title() : "Apply the topology to the cluster") + ", in " + stages.size()
+                        + " stages";
             case CHANGE -> "Change the mirrored clusters to match the topology";
             case SWITCHOVER -> "Switch over to site " + primary;
             case FAILOVER -> "Fail over from site " + lostSite + " to site " + primary;

@@ -8,17 +8,32 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.Stored;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Restarts a server with its store. The server forgets what it keeps only in memory, such as the removed peers. */
+/**
+ * Restarts a server with its store. The server forgets what it keeps only in memory, such as the removed peers.
+ *
+ * @param removesFeatureFlag whether its configuration loses {@value UpgradeServer#FLAG}
+ */
 @JsonTypeName("restart_server")
 public record RestartServer(
         @JsonProperty("server") ServerName server,
-        @JsonProperty("role") Role role) implements Action.OnServer {
+        @JsonProperty("role") Role role,
+
+        @JsonProperty("removes_flag") @Stored(optional = true)
+        boolean removesFeatureFlag)
+        implements Action.OnServer {
+    /** Creates the restart with an unchanged configuration. */
+    public RestartServer(ServerName server, Role role) {
+        this(server, role, /* removesFeatureFlag= */ false);
+    }
+
     @Override
     public String title() {
-        return "Restart " + NameLists.describeServer(role, server);
+        return "Restart " + NameLists.describeServer(role, server)
+                + (removesFeatureFlag ? " without the feature flag" : "");
     }
 
     @Override
@@ -28,6 +43,10 @@ public record RestartServer(
 
     @Override
     public Set<Trait> traits() {
-        return EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS_SERVER);
+        Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RESTARTS_SERVER);
+        if (removesFeatureFlag) {
+            traits.add(Trait.REMOVES_FEATURE_FLAG);
+        }
+        return traits;
     }
 }

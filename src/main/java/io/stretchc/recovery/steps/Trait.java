@@ -71,6 +71,8 @@ public enum Trait {
     EMPTIES_STORE,
     /** After the action, servers of any older version can run beside the action's server. */
     COMPATIBLE_WITH_OLDER_SERVERS,
+    /** The server's configuration loses the feature flag that made it compatible with older servers. */
+    REMOVES_FEATURE_FLAG,
     /**
      * Every run must perform the action, even if its postconditions seem to hold: either no condition shows its effect,
      * or one observation does not prove it. For example, a meta peer that is not listed can be listed again later

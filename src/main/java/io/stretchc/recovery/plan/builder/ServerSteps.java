@@ -172,6 +172,20 @@ public final class ServerSteps {
                 .manually(instruction);
     }
 
+    /** Restarts a server without the feature flag of a direct upgrade. */
+    public StepDraft removeFeatureFlag(ServerModel model, List<ServerName> otherServers) {
+        ServerName server = model.name();
+        return sequence.draft(
+                        "unflag-" + server, new RestartServer(server, model.role(), /* removesFeatureFlag= */ true))
+                .requires(conditionsBeforeRestart(asMember(server), otherServers))
+                .ensures(hasRestarted(context.snapshot().server(server).orElseThrow()))
+                .ensures(conditionsAfterRestart(asMember(server)))
+                .disruptive("add the line again, and restart the server")
+                .manually(Messages.format("""
+                        %s: remove the line `%s` from the configuration, then restart nats-server in lame duck mode
+                        (`nats-server --signal ldm`) with the same store""", HostInstructions.describeHost(model), UpgradeServer.FLAG));
+    }
+
     /**
      * Gives a server its compiled configuration, by a restart or a reload as the action says.
      *

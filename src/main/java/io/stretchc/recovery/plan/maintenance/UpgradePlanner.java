@@ -268,7 +268,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
             findings.warn(
                     new VersionWarning.RecoveryTechniqueChanges(oldTechnique, newTechnique, target, topologyFile));
         }
-        findings.warn(new FollowUpWarning.SetVersionAfterUpgrade(target, topologyFile, usesFeatureFlag));
+        findings.warn(new FollowUpWarning.SetVersionAfterUpgrade(target));
     }
 
     private boolean isIntroducedByUpgrade(ServerFact fact) {

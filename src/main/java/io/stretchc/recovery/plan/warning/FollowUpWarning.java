@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.warning;
 
-import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
@@ -155,16 +154,10 @@ public sealed interface FollowUpWarning extends PlanWarning {
         }
     }
 
-    record SetVersionAfterUpgrade(ServerVersion target, String topologyFile, boolean usesFeatureFlag)
-            implements FollowUpWarning {
+    record SetVersionAfterUpgrade(ServerVersion target) implements FollowUpWarning {
         @Override
         public String text() {
-            String flagAdvice = usesFeatureFlag
-                    ? " Then remove the feature flag with another rolling restart: `stretchc plan --restart "
-                            + DisplayedArgument.quote(topologyFile) + "`."
-                    : "";
-            return Messages.format(
-                    "After this plan, set `server_version: %s` in the topology and compile it.%s", target, flagAdvice);
+            return Messages.format("After this plan, set `server_version: %s` in the topology and compile it.", target);
         }
     }
 }

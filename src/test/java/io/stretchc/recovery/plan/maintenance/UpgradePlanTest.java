@@ -110,8 +110,6 @@ class UpgradePlanTest {
                 .hasSize(6)
                 .allSatisfy(
                         a -> assertThat(((UpgradeServer) a).usesFeatureFlag()).isTrue());
-        assertThat(direct.warnings())
-                .anySatisfy(w -> assertThat(w).contains("`stretchc plan --restart topology.yaml`"));
         assertThat(Simulator.prove(start, direct).violations()).isEmpty();
     }
 
