@@ -6,7 +6,7 @@ import io.stretchc.cluster.observe.messages.RawStream;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Compares the messages of two streams of an account. */
+/** Compares the messages of a stream of an account with those of a copy. */
 public record StreamComparer(JetStreamClient account) {
     /**
      * Returns the number of messages of a stream in a range of sequences, if the copy has each of them with the same
@@ -34,10 +34,10 @@ public record StreamComparer(JetStreamClient account) {
      * Returns the first message in a range of sequences that the copy lacks, or has with another subject, time, payload or
      * headers. One that the stream removes meanwhile does not count.
      */
-    public OptionalLong findUncopied(String stream, String copy, long first, long last) throws QueryFault {
+    public OptionalLong findUncopied(String stream, RawStream copy, long first, long last) throws QueryFault {
         var origin = new JnatsRawStream(account, stream);
         RawStream.Cursor originals = origin.read(RawStream.ALL_SUBJECTS, first, last);
-        RawStream.Cursor copies = new JnatsRawStream(account, copy).read(RawStream.ALL_SUBJECTS, first, last);
+        RawStream.Cursor copies = copy.read(RawStream.ALL_SUBJECTS, first, last);
         Optional<RawMessage> found = Optional.empty();
         for (Optional<RawMessage> original = originals.next(); original.isPresent(); original = originals.next()) {
             long sequence = original.get().sequence();

@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.recovery.steps.StreamId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -112,10 +113,10 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
     }
 
     @Override
-    public OptionalLong findUncopied(String stream, String copy, long first, long last) throws QueryFault {
+    public OptionalLong findUncopied(String stream, StreamId copy, long first, long last) throws QueryFault {
         return first > last
                 ? OptionalLong.empty()
-                : new StreamComparer(client()).findUncopied(stream, copy, first, last);
+                : new StreamComparer(client()).findUncopied(stream, new JnatsRawStream(cluster.accounts().client(copy.account()), copy.name()), first, last);
     }
 
     @Override

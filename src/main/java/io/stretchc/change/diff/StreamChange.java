@@ -1,5 +1,7 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.recovery.stages.replace.StreamReplacement;
+import io.stretchc.recovery.steps.StreamId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
@@ -141,18 +143,15 @@ public record StreamChange(
                 inSite);
     }
 
-    /** Returns this change as a replacement, if it renames the stream or has a setting that needs one. */
-    StreamChange asReplacementIfNeeded(String declaredName, ServerVersion version) {
-        boolean isRenamed = !name.equals(declaredName);
-        if (!isRenamed && settings.stream().noneMatch(change -> PendingReplacement.isNeededFor(change, version))) {
+    /** Returns this change as a replacement, if it renames or moves the stream, or has a setting that needs one. */
+    StreamChange asReplacementIfNeeded(StreamId former, StreamId declared, ServerVersion version) {
+        if (former.equals(declared) && settings.stream().noneMatch(change -> PendingReplacement.isNeededFor(change, version))) {
             return this;
         }
-        List<SettingChange> all = isRenamed
-                ? Lists.concat(List.of(SettingChange.changed("name", name, declaredName)), settings)
-                : settings;
+        List<SettingChange> all = Lists.concat(StreamReplacement.describeRenaming(former, declared), settings);
         return new StreamChange(
-                account,
-                name,
+                former.account(),
+                former.name(),
                 Kind.REPLACED,
                 replicas,
                 leaving,

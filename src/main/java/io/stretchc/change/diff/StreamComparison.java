@@ -92,8 +92,7 @@ final class StreamComparison {
         Predicate<StreamId> exists = id -> old.containsKey(id) || states.containsKey(id);
         var renamed = new HashSet<StreamId>();
         newSpecs.forEach((id, stream) -> {
-            StreamId earlier = Optional.ofNullable(stream.renamedFrom())
-                    .map(former -> new StreamId(id.account(), former))
+            StreamId earlier = StreamId.formerOf(stream)
                     .filter(former -> exists.test(former) && !exists.test(id))
                     .orElse(id);
             if (!earlier.equals(id)) {
@@ -105,9 +104,9 @@ final class StreamComparison {
             if (oldSpec != null) {
                 changes.add(
                         changeOfDeclaration(oldSpec, stream, Objects.requireNonNull(oldGroups.get(earlier)), to, state)
-                                .asReplacementIfNeeded(id.name(), version));
+                                .asReplacementIfNeeded(earlier, id, version));
             } else if (state != null && (before == null || renamed.contains(earlier))) {
-                changes.add(changeFromObserved(state, stream, to).asReplacementIfNeeded(id.name(), version));
+                changes.add(changeFromObserved(state, stream, to).asReplacementIfNeeded(earlier, id, version));
             } else {
                 changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas()), define(stream, to))
                         .withConsumers(ConsumerDifference.ofNewStream(stream)));

@@ -62,7 +62,7 @@ final class RefusedChangeTest {
             A; M, mirror: { name: A }       | A, storage: memory; M, mirror: { name: A } | stream `APP/M` copies it
             A; S, sources: [{ name: A }]    | B, renamed_from: A                       | stream `APP/S` copies it
             A; S, sources: [{ name: A }]    | A; T, renamed_from: S, sources: [{ name: A }] | a stream with `sources`
-            A, subjects: [a]                | A, subjects: [a]; B, renamed_from: A     | also declares it as `A`
+            A, subjects: [a]                | A, subjects: [a]; B, renamed_from: A     | also declares it as `APP/A`
             A, consumers: [{ name: c }, { name: d }] | A, retention: workqueue         | cannot have consumer `d`
             KV_A, subjects: ["$KV.A.>"]     | KV_A, subjects: ["$KV.A.>"], storage: memory | outdated values
             """)

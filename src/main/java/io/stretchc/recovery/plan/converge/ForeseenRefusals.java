@@ -122,8 +122,7 @@ public final class ForeseenRefusals {
         for (StreamSpec spec : after.source().streams()) {
             Optional<PendingReplacement> pending =
                     PendingReplacement.find(spec, id -> Optional.ofNullable(existing.get(id)), version);
-            rules.refuseOtherAccount(spec)
-                    .or(() -> pending.flatMap(rules::findRefusal))
+            pending.flatMap(rules::findRefusal)
                     .ifPresentOrElse(
                             refusal -> refusals.add(new Foreseen(StreamId.of(spec), refusal)),
                             () -> pending.ifPresent(replacements::add));

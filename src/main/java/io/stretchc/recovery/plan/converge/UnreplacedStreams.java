@@ -23,12 +23,8 @@ public record UnreplacedStreams(PlanInput input) {
         var rules = new ReplacementRules(input.topology(), input.snapshot().streams(), version);
         List<Refusal> own = input.topology().source().streams().stream()
                 .filter(declared -> change.changes(StreamId.of(declared)))
-                .flatMap(declared -> rules
-                        .refuseOtherAccount(declared)
-                        .or(() -> PendingReplacement.find(declared, input.snapshot())
-                                .map(pending ->
-                                        rules.findRefusal(pending).orElseGet(() -> refuseWithoutStage(pending))))
-                        .stream())
+                .flatMap(declared -> PendingReplacement.find(declared, input.snapshot()).stream())
+                .map(pending -> rules.findRefusal(pending).orElseGet(() -> refuseWithoutStage(pending)))
                 .toList();
         if (own.isEmpty()) {
             return result;

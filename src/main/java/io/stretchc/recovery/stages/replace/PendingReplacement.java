@@ -47,6 +47,11 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
     /** Finds the replacement of a declared stream among the existing ones. */
     public static Optional<PendingReplacement> find(
             StreamSpec declared, Function<StreamId, Optional<StreamState>> existing, ServerVersion version) {
+        return new MoveSearch(declared, existing, version).find().or(() -> findInAccount(declared, existing, version));
+    }
+
+    private static Optional<PendingReplacement> findInAccount(
+            StreamSpec declared, Function<StreamId, Optional<StreamState>> existing, ServerVersion version) {
         StreamId id = StreamId.of(declared);
         Function<String, Optional<StreamState>> named = name -> existing.apply(new StreamId(id.account(), name));
         String temporaryName = ReplacementForm.temporaryName(id.name());
@@ -64,13 +69,7 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
         List<StreamState> parts = Stream.of(own, temporary, formerName.flatMap(named))
                 .flatMap(Optional::stream)
                 .toList();
-        Optional<StreamState> source = parts.stream()
-                .filter(stream -> formOf(stream).isOpen())
-                .findFirst()
-                .or(() -> parts.stream()
-                        .filter(stream -> formOf(stream).isParkedOrigin())
-                        .findFirst())
-                .or(() -> parts.stream().reduce((first, second) -> second));
+        Optional<StreamState> source = findSource(parts);
         if (source.isEmpty()) {
             return Optional.empty();
         }
@@ -84,8 +83,20 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
                 changes,
                 source.get().maxOverReplicas(StreamState.Replica::messages),
                 source.get().bytes(),
-                findRestartedConsumers(source.get(), version));
+                findRestartedConsumers(source.get(), version),
+                null);
         return Optional.of(new PendingReplacement(replacement, source.get(), parts));
+    }
+
+    /** Returns the part that has all messages, of parts that begin with the latest copy. */
+    static Optional<StreamState> findSource(List<StreamState> parts) {
+        return parts.stream()
+                .filter(stream -> formOf(stream).isOpen())
+                .findFirst()
+                .or(() -> parts.stream()
+                        .filter(stream -> formOf(stream).isParkedOrigin())
+                        .findFirst())
+                .or(() -> parts.stream().reduce((first, second) -> second));
     }
 
     /** Finds the replacement of a declared stream in a cluster. */
@@ -94,7 +105,7 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
     }
 
     /** Messages are larger in files than in memory, so a copy also gets a higher {@code max_bytes} at once. */
-    private static List<StreamSettingChange> findChanges(
+    static List<StreamSettingChange> findChanges(
             StreamState source, StreamSpec declared, ServerVersion version) {
         if (!source.config().isKnown()) {
             return List.of();
@@ -113,7 +124,7 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
                 .toList();
     }
 
-    private static List<String> findRestartedConsumers(StreamState source, ServerVersion version) {
+    static List<String> findRestartedConsumers(StreamState source, ServerVersion version) {
         return source.consumers().stream()
                 .filter(consumer -> consumer.durable() && new ConsumerStart(version).changesPolicy(consumer.json()))
                 .map(ConsumerState::name)
@@ -158,6 +169,6 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
                 .toList();
         var live = new StreamState.Live(source.live().leader(), source.live().replicas());
         return new StreamState(
-                source.account(), replacement.stream().name(), config, source.members(), consumers, live);
+                replacement.stream().account(), replacement.stream().name(), config, source.members(), consumers, live);
     }
 }

@@ -41,28 +41,7 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
     private static final List<String> NOT_COPIED =
             List.of("mirror", "sources", "sealed", "first_seq", "allow_msg_counter", "allow_msg_schedules");
 
-    private record Obstacle(String cause, String remedy) {}
-
-    /** Refuses a {@code renamed_from} that would leave the messages of an existing stream behind. */
-    public Optional<Refusal> refuseOtherAccount(StreamSpec declared) {
-        String former = declared.renamedFrom();
-        StreamId id = StreamId.of(declared);
-        if (former == null
-                || !former.contains("/")
-                || existing.stream().map(StreamId::of).anyMatch(id::equals)) {
-            return Optional.empty();
-        }
-        String name = former.substring(former.indexOf('/') + 1);
-        return existing.stream()
-                .filter(stream ->
-                        stream.name().equals(name) && !stream.account().equals(id.account()))
-                .findFirst()
-                .map(stream -> Refusal.ofLiteral(Refusal.Reason.UNSUPPORTED_CHANGE, """
-                        Stream `%s` cannot be replaced with `%s`: stretchc copies a stream only within its account.
-
-                        Remove `renamed_from`. To move the stream, stop its clients, back it up with `stretchc backup`, and \
-                        restore it into the other account.""", former, id));
-    }
+    record Obstacle(String cause, String remedy) {}
 
     public Optional<Refusal> findRefusal(PendingReplacement pending) {
         if (pending.isCommitted()) {
@@ -70,6 +49,7 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         }
         StreamReplacement replacement = pending.replacement();
         return findInCluster()
+                .or(() -> new MoveRules(topology, existing, version).findObstacle(pending))
                 .or(() -> findInNames(pending))
                 .or(() -> findInSettings(pending))
                 .or(() -> findUnfitConsumer(pending))
@@ -120,7 +100,7 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
     private Optional<Obstacle> findInNames(PendingReplacement pending) {
         StreamReplacement replacement = pending.replacement();
         StreamId origin = replacement.origin();
-        if (Stream.of(origin, replacement.stream())
+        if (replacement.usesMirror() && Stream.of(origin, replacement.stream())
                 .anyMatch(id -> !new StreamName(id.name()).bucketSubjects().isEmpty())) {
             return obstacle("clients would read outdated values from the bucket while it is copied", """
                     Revert the change in the topology. To change it anyway, declare a bucket with another name, copy the \
@@ -137,13 +117,12 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
                     : Optional.empty();
         }
         return topology.source().streams().stream()
-                .filter(other -> other.account().text().equals(origin.account()))
                 .filter(other -> !StreamId.of(other).equals(replacement.stream()))
                 .filter(other ->
-                        StreamId.of(other).equals(origin) || origin.name().equals(other.renamedFrom()))
+                        StreamId.of(other).equals(origin) || StreamId.formerOf(other).equals(Optional.of(origin)))
                 .findFirst()
                 .map(other -> new Obstacle(
-                        Messages.format("the topology also declares it as `%s`", other.name()),
+                        Messages.format("the topology also declares it as `%s`", StreamId.of(other)),
                         "Remove one of the two declarations, or its `renamed_from`."));
     }
 
@@ -156,7 +135,7 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         Optional<String> notCopied = NOT_COPIED.stream().filter(settings::has).findFirst();
         if (notCopied.isPresent()) {
             return obstacle(
-                    Messages.format("a mirror cannot take the place of a stream with `%s`", notCopied.get()), REVERT);
+                    Messages.format("a copy cannot take the place of a stream with `%s`", notCopied.get()), REVERT);
         }
         if (settings.has("no_ack")) {
             return obstacle(
@@ -171,6 +150,9 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
                 .anyMatch(subject ->
                         Subjects.hasWildcard(subject) && Subjects.overlap(subject, StreamForms.parkedSubject("*")))) {
             return obstacle("its subjects include those of parked streams", "Narrow its subjects first.");
+        }
+        if (!pending.replacement().usesMirror()) {
+            return Optional.empty();
         }
         if (!config.hasLimitsRetention()) {
             return obstacle(

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * stay, and are changed by a later stage.
  *
  * @param stream the stream as the topology declares it
- * @param formerName null if it keeps its name
+ * @param formerName null if it keeps its name and its account
  * @param restartedConsumers the durable consumers that get their position through another {@code deliver_policy}
+ * @param move null if it stays in its account
  */
 public record StreamReplacement(
         @JsonProperty("stream") StreamId stream,
@@ -28,12 +29,24 @@ public record StreamReplacement(
         @JsonProperty("bytes") long bytes,
 
         @JsonProperty("restarted_consumers") @Stored(optional = true)
-        List<String> restartedConsumers) {
+        List<String> restartedConsumers,
+
+        @JsonProperty("move") @Stored(optional = true) @Nullable AccountMove move) {
     private static final String RETENTION = "retention";
 
     /** Returns the stream that is replaced. */
     public StreamId origin() {
-        return formerName == null ? stream : new StreamId(stream.account(), formerName);
+        return formerName == null ? stream : new StreamId(move == null ? stream.account() : move.formerAccount(), formerName);
+    }
+
+    /** Returns the accounts in which it works. */
+    public List<String> accounts() {
+        return Stream.of(origin().account(), stream.account()).distinct().toList();
+    }
+
+    /** Returns whether a mirror copies the stream, and not only an archive. */
+    public boolean usesMirror() {
+        return move == null || move.isThroughTemporary();
     }
 
     public boolean keepsName() {
@@ -42,7 +55,11 @@ public record StreamReplacement(
 
     /** Returns whether an approval of this replacement covers another one. */
     public boolean covers(StreamReplacement other) {
-        return origin().equals(other.origin()) && changes.containsAll(other.changes);
+        // A move may take a memory stream through files.
+        return origin().equals(other.origin())
+                && (usesMirror() || !other.usesMirror())
+                && other.changes.stream()
+                        .allMatch(change -> changes.contains(change) || (move != null && change.setting().equals("storage")));
     }
 
     public boolean makesWorkQueue() {
@@ -61,10 +78,18 @@ public record StreamReplacement(
         return "Replace stream " + origin().path() + (keepsName() ? "" : " with " + stream.path());
     }
 
-    /** Returns a phrase for the name, and for each setting. */
+    /** Returns how the account and the name of a stream change. */
+    public static List<SettingChange> describeRenaming(StreamId before, StreamId after) {
+        return Stream.of(
+                        SettingChange.changed("account", before.account(), after.account()),
+                        SettingChange.changed("name", before.name(), after.name()))
+                .filter(change -> !change.before().equals(change.after()))
+                .toList();
+    }
+
+    /** Returns a phrase for the account, for the name, and for each setting. */
     public List<String> describeChanges() {
-        Stream<SettingChange> name =
-                Stream.ofNullable(formerName).map(former -> SettingChange.changed("name", former, stream.name()));
+        Stream<SettingChange> name = describeRenaming(origin(), stream).stream();
         return Stream.concat(name, changes.stream().flatMap(change -> change.details().stream()))
                 .map(SettingChange::describe)
                 .toList();

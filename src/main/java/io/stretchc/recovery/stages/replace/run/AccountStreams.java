@@ -1,5 +1,6 @@
 package io.stretchc.recovery.stages.replace.run;
 
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -19,6 +20,8 @@ public interface AccountStreams {
     /** A consumer as its leader reports it. */
     record ConsumerReading(SiteConsumer consumer, boolean isDurable, boolean awaitsAcknowledgements) {}
 
+    String account();
+
     /** Returns a stream; empty only if the cluster says that it does not exist. */
     Optional<Reading> find(String stream) throws QueryFault;
 
@@ -36,7 +39,7 @@ public interface AccountStreams {
     StoredSequences readSequences(String stream) throws QueryFault;
 
     /** Returns the first message in a range that a stream has, and that its copy lacks or has with other contents. */
-    OptionalLong findUncopied(String stream, String copy, long first, long last) throws QueryFault;
+    OptionalLong findUncopied(String stream, StreamId copy, long first, long last) throws QueryFault;
 
     /** Reads the message IDs of an origin ahead of their registration. */
     RecentIds readMessageIds(String copy, String origin) throws QueryFault;

@@ -18,13 +18,21 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Gives the copy of a stream the durable consumers of its origin. They are paused until the replacement is complete. */
-record ConsumerHandover(ReplacementSession session, String origin, String copy) {
+/**
+ * Gives the copy of a stream the durable consumers of its origin. They are paused until the replacement is complete.
+ *
+ * @param origins the streams in the account of the origin
+ */
+record ConsumerHandover(AccountStreams origins, String origin, ReplacementSession session, String copy) {
     /** Tells a copy from a consumer that a client has created. */
     private static final String COPY_KEY = "stretchc.copied_from";
 
     /** What is not acknowledged by then is delivered again. */
     private static final Duration ACKNOWLEDGEMENT_TIME = Duration.ofSeconds(3);
+
+    ConsumerHandover(ReplacementSession session, String origin, String copy) {
+        this(session.streams(), origin, session, copy);
+    }
 
     /** Pauses the consumers of the origin, and copies their final positions. */
     void handOver() throws ApplyFailure, QueryFault {
@@ -32,30 +40,35 @@ record ConsumerHandover(ReplacementSession session, String origin, String copy) 
         List<String> present = listDurableNames();
         do {
             copied = present;
-            for (AccountStreams.ConsumerReading original : readDurable(origin)) {
-                pause(origin, original.consumer());
-            }
-            session.tryFor(
-                    ACKNOWLEDGEMENT_TIME,
-                    () -> readDurable(origin).stream().anyMatch(AccountStreams.ConsumerReading::awaitsAcknowledgements)
-                            ? Optional.of("messages await their acknowledgements")
-                            : Optional.empty());
+            pauseOriginals();
             copyPositions();
             present = listDurableNames();
         } while (!copied.containsAll(present));
         if (session.require(copy).form().isWorkQueue()) {
             removeAcknowledged();
         }
-        for (AccountStreams.ConsumerReading unused : readDurable(copy)) {
+        for (AccountStreams.ConsumerReading unused : readDurable(session.streams(), copy)) {
             if (!present.contains(unused.consumer().name()) && isCopy(unused.consumer())) {
                 session.streams().deleteConsumer(copy, unused.consumer().name());
             }
         }
     }
 
+    /** Pauses the consumers of the origin, and waits a little for their acknowledgements. */
+    void pauseOriginals() throws ApplyFailure, QueryFault {
+        for (AccountStreams.ConsumerReading original : readOriginals()) {
+            pause(origins, origin, original.consumer());
+        }
+        session.tryFor(
+                ACKNOWLEDGEMENT_TIME,
+                () -> readOriginals().stream().anyMatch(AccountStreams.ConsumerReading::awaitsAcknowledgements)
+                        ? Optional.of("messages await their acknowledgements")
+                        : Optional.empty());
+    }
+
     /** A consumer of a work queue starts with the first message, so its position is what the queue has removed. */
     private void removeAcknowledged() throws ApplyFailure, QueryFault {
-        for (AccountStreams.ConsumerReading original : readDurable(origin)) {
+        for (AccountStreams.ConsumerReading original : readOriginals()) {
             long floor = original.consumer().ackFloor().orElseThrow();
             List<String> filters = ConsumerSpec.filtersOf(
                     new StreamSettings(original.consumer().config())::get);
@@ -69,9 +82,13 @@ record ConsumerHandover(ReplacementSession session, String origin, String copy) 
 
     /** Creates or updates the copies. A position that the stream has not reached yet is left to a later call. */
     void copyPositions() throws ApplyFailure, QueryFault {
+        copyPositionsOf(readOriginals());
+    }
+
+    void copyPositionsOf(List<AccountStreams.ConsumerReading> originals) throws ApplyFailure, QueryFault {
         AccountStreams.Reading stream = session.require(copy);
         var start = new ConsumerStart(session.version());
-        for (AccountStreams.ConsumerReading reading : readDurable(origin)) {
+        for (AccountStreams.ConsumerReading reading : originals) {
             SiteConsumer original = reading.consumer();
             long floor = Math.max(original.ackFloor().orElseThrow(), original.startSequence() - 1);
             if (stream.form().isWorkQueue()) {
@@ -133,17 +150,17 @@ record ConsumerHandover(ReplacementSession session, String origin, String copy) 
     void pauseOthers() throws ApplyFailure, QueryFault {
         AccountStreams streams = session.streams();
         var others = new TreeSet<>(streams.listConsumers(copy));
-        streams.listConsumers(origin).forEach(others::remove);
+        origins.listConsumers(origin).forEach(others::remove);
         for (String name : others) {
             Optional<AccountStreams.ConsumerReading> other = streams.findConsumer(copy, name);
             if (other.isPresent()) {
-                pause(copy, other.get().consumer());
+                pause(streams, copy, other.get().consumer());
             }
         }
     }
 
-    private void pause(String stream, SiteConsumer consumer) throws ApplyFailure, QueryFault {
-        session.streams()
+    private void pause(AccountStreams streams, String stream, SiteConsumer consumer) throws ApplyFailure, QueryFault {
+        streams
                 .updateConsumer(
                         stream,
                         consumer,
@@ -182,15 +199,20 @@ record ConsumerHandover(ReplacementSession session, String origin, String copy) 
     }
 
     private List<String> listDurableNames() throws QueryFault {
-        return readDurable(origin).stream()
+        return readOriginals().stream()
                 .map(reading -> reading.consumer().name())
                 .toList();
     }
 
-    private List<AccountStreams.ConsumerReading> readDurable(String stream) throws QueryFault {
+    /** Returns the durable consumers of the origin. */
+    List<AccountStreams.ConsumerReading> readOriginals() throws QueryFault {
+        return readDurable(origins, origin);
+    }
+
+    private static List<AccountStreams.ConsumerReading> readDurable(AccountStreams streams, String stream) throws QueryFault {
         var durable = new ArrayList<AccountStreams.ConsumerReading>();
-        for (String name : session.streams().listConsumers(stream)) {
-            session.streams()
+        for (String name : streams.listConsumers(stream)) {
+            streams
                     .findConsumer(stream, name)
                     .filter(AccountStreams.ConsumerReading::isDurable)
                     .ifPresent(durable::add);

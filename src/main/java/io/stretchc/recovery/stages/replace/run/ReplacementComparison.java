@@ -1,5 +1,6 @@
 package io.stretchc.recovery.stages.replace.run;
 
+import io.stretchc.recovery.steps.StreamId;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -17,11 +18,18 @@ final class ReplacementComparison {
 
     private final ReplacementSession session;
     private final AccountStreams streams;
+    private final AccountStreams origins;
     private final String origin;
     private final String copy;
     private long compared;
 
     ReplacementComparison(ReplacementSession session, String origin, String copy) {
+        this(session.streams(), origin, session, copy);
+    }
+
+    /** Prepares the comparison with an origin that may be in another account. */
+    ReplacementComparison(AccountStreams origins, String origin, ReplacementSession session, String copy) {
+        this.origins = origins;
         this.session = session;
         this.streams = session.streams();
         this.origin = origin;
@@ -32,7 +40,7 @@ final class ReplacementComparison {
     void awaitMirror(long end, Duration patience) throws ApplyFailure, QueryFault {
         session.await(patience, () -> {
             long reached = session.require(copy).lastSequence();
-            return reached >= end || !streams.hasMessageBetween(origin, reached + 1, end)
+            return reached >= end || !origins.hasMessageBetween(origin, reached + 1, end)
                     ? Optional.empty()
                     : Optional.of(Messages.format("its copy `%s` stays at sequence %s of %s", copy, reached, end));
         });
@@ -41,7 +49,7 @@ final class ReplacementComparison {
     /** Compares the subjects, times, headers and payloads up to a sequence, as far as that is not done yet. */
     void compareContents(long end) throws ApplyFailure, QueryFault {
         session.await(PATIENCE, () -> {
-            OptionalLong uncopied = streams.findUncopied(origin, copy, compared + 1, end);
+            OptionalLong uncopied = origins.findUncopied(origin, new StreamId(streams.account(), copy), compared + 1, end);
             compared = uncopied.orElse(end + 1) - 1;
             return uncopied.isEmpty() ? Optional.empty() : Optional.of(describeMissing(uncopied.getAsLong()));
         });
@@ -52,7 +60,7 @@ final class ReplacementComparison {
         session.await(PATIENCE, () -> {
             SequenceSet copied = copyDeletions(end);
             SequenceSet missing =
-                    streams.readSequences(origin).stored().upTo(end).minus(copied);
+                    origins.readSequences(origin).stored().upTo(end).minus(copied);
             return missing.isEmpty() ? Optional.empty() : Optional.of(describeMissing(missing.first()));
         });
     }
@@ -60,7 +68,7 @@ final class ReplacementComparison {
     /** Removes the messages up to a sequence that the origin has deleted, and returns those that the copy has then. */
     @CanIgnoreReturnValue
     SequenceSet copyDeletions(long end) throws ApplyFailure, QueryFault {
-        StoredSequences original = streams.readSequences(origin);
+        StoredSequences original = origins.readSequences(origin);
         SequenceSet copied = streams.readSequences(copy).stored().upTo(end);
         SequenceSet deleted = copied.minus(original.stored());
         boolean mayHaveLost =
@@ -93,7 +101,7 @@ final class ReplacementComparison {
         session.await(PATIENCE, () -> {
             SequenceSet copied = streams.readSequences(copy).stored();
             SequenceSet missing =
-                    streams.readSequences(origin).stored().upTo(end).minus(copied);
+                    origins.readSequences(origin).stored().upTo(end).minus(copied);
             return missing.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Messages.format("""
@@ -104,6 +112,9 @@ final class ReplacementComparison {
     }
 
     private String describeMissing(long sequence) {
+        if (!origins.account().equals(streams.account())) {
+            return Messages.format("its copy in account `%s` lacks message %s", streams.account(), sequence);
+        }
         return Messages.format(
                 "its copy `%s` lacks message %s. If a client has deleted it there, delete it in `%s` too",
                 copy, sequence, origin);

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.stages.replace.run;
 
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.platform.text.Messages;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.ServerVersion;
@@ -23,6 +25,14 @@ public record ReplacementSession(
         Clock clock,
         ProgressListener listener,
         BooleanSupplier isInterrupted) {
+    static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Writers wait meanwhile. It is longer than an election. */
+    static final Duration PARKED_PATIENCE = Duration.ofSeconds(15);
+
+    /** The consumer of a mirror that an earlier run has deleted expires within this time. */
+    private static final Duration EXPIRY_OF_MIRROR_CONSUMER = Duration.ofSeconds(20);
+
     private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(5);
     private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -70,6 +80,35 @@ public record ReplacementSession(
         if (isInterrupted.getAsBoolean()) {
             throw ApplyFailure.stopped(ApplyFailure.Reason.INTERRUPTED, "the run was interrupted");
         }
+    }
+
+    void requireNotCopied(String stream) throws ApplyFailure, QueryFault {
+        await(
+                EXPIRY_OF_MIRROR_CONSUMER,
+                () -> streams.isCopied(stream)
+                        ? Optional.of("a stream in another domain copies it, and could miss or repeat messages")
+                        : Optional.empty());
+    }
+
+    void awaitReplicas(String stream) throws ApplyFailure, QueryFault {
+        await(
+                PATIENCE,
+                () -> streams.isFullyReplicated(stream)
+                        ? Optional.empty()
+                        : Optional.of(Messages.format("stream `%s` is not fully replicated", stream)));
+    }
+
+    /** Returns the last sequence of a parked stream, which still stores what it has received before. */
+    long awaitEnd(String stream) throws ApplyFailure, QueryFault {
+        await(PARKED_PATIENCE, () -> {
+            AccountStreams.Reading parked = require(stream);
+            return parked.form().isParked() && streams.endsAt(stream, parked.lastSequence())
+                    ? Optional.empty()
+                    : Optional.of(Messages.format(
+                            "it has not confirmed its last message. That needs the permission to publish to `%s`",
+                            StreamForms.parkedSubject(stream)));
+        });
+        return require(stream).lastSequence();
     }
 
     AccountStreams.Reading require(String stream) throws ApplyFailure, QueryFault {

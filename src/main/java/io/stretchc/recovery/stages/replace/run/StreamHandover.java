@@ -24,14 +24,6 @@ import java.util.Optional;
  * </ol>
  */
 final class StreamHandover {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
-    /** Writers wait meanwhile. It is longer than an election. */
-    private static final Duration PARKED_PATIENCE = Duration.ofSeconds(15);
-
-    /** The consumer of a mirror that an earlier run has deleted expires within this time. */
-    private static final Duration EXPIRY_OF_MIRROR_CONSUMER = Duration.ofSeconds(20);
-
     /** The comparison is repeated while clients write, until so few messages are left for the pause. */
     private static final long FEW_MESSAGES = 200;
 
@@ -93,19 +85,15 @@ final class StreamHandover {
         ReplacementForm original = session.require(origin).form();
         ReplacementForm open = original.copyAs(copy, changes);
         if (!isFromTemporary()) {
-            session.await(
-                    EXPIRY_OF_MIRROR_CONSUMER,
-                    () -> streams.isCopied(origin)
-                            ? Optional.of("a stream in another domain copies it, and could miss or repeat messages")
-                            : Optional.empty());
+            session.requireNotCopied(origin);
         }
         session.listener().say(Messages.format("  Copying stream `%s` to `%s`.", origin, copy));
         createMirror(original, open);
         // A client that finds its consumer missing would create it, and receive all messages again.
         consumers.copyPositions();
         catchUp();
-        awaitReplicas(origin);
-        awaitReplicas(copy);
+        session.awaitReplicas(origin);
+        session.awaitReplicas(copy);
         consumers.copyPositions();
         RecentIds ids = streams.readMessageIds(copy, origin);
         comparison.matchSequences(catchUp());
@@ -118,8 +106,8 @@ final class StreamHandover {
 
         long parkedNanos = session.clock().nanos();
         streams.update(original.parked());
-        long end = awaitEnd();
-        comparison.awaitMirror(end, PARKED_PATIENCE);
+        long end = session.awaitEnd(origin);
+        comparison.awaitMirror(end, ReplacementSession.PARKED_PATIENCE);
         comparison.compareContents(end);
         promote(open, ids, end);
         comparison.matchSequences(end);
@@ -152,7 +140,7 @@ final class StreamHandover {
         long end = session.require(origin).lastSequence();
         for (int round = 1; ; round++) {
             session.listener().waits(Messages.format("the copy of stream `%s`, and its comparison", origin));
-            comparison.awaitMirror(end, PATIENCE);
+            comparison.awaitMirror(end, ReplacementSession.PATIENCE);
             comparison.compareContents(end);
             long later = session.require(origin).lastSequence();
             if (later - end <= FEW_MESSAGES || round == MAX_ROUNDS) {
@@ -160,27 +148,6 @@ final class StreamHandover {
             }
             end = later;
         }
-    }
-
-    private void awaitReplicas(String stream) throws ApplyFailure, QueryFault {
-        session.await(
-                PATIENCE,
-                () -> streams.isFullyReplicated(stream)
-                        ? Optional.empty()
-                        : Optional.of(Messages.format("stream `%s` is not fully replicated", stream)));
-    }
-
-    /** A parked stream still stores what it has received before. */
-    private long awaitEnd() throws ApplyFailure, QueryFault {
-        session.await(PARKED_PATIENCE, () -> {
-            AccountStreams.Reading parked = session.require(origin);
-            return parked.form().isParked() && streams.endsAt(origin, parked.lastSequence())
-                    ? Optional.empty()
-                    : Optional.of(Messages.format(
-                            "it has not confirmed its last message. That needs the permission to publish to `%s`",
-                            StreamForms.parkedSubject(origin)));
-        });
-        return session.require(origin).lastSequence();
     }
 
     private void promote(ReplacementForm open, RecentIds ids, long end) throws ApplyFailure, QueryFault {
@@ -218,10 +185,10 @@ final class StreamHandover {
 
     private void retireOrigin() throws ApplyFailure, QueryFault {
         long end = requireCopiedEnd();
-        awaitReplicas(origin);
+        session.awaitReplicas(origin);
         streams.update(session.require(origin).form().sealed());
         comparison.copyDeletions(end);
-        awaitReplicas(copy);
+        session.awaitReplicas(copy);
         consumers.handOver();
         requireCopiedEnd();
         streams.delete(origin);
