@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.recovery.steps.StreamId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -41,6 +40,7 @@ import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.session.CallGuard;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
 import io.stretchc.recovery.stages.replace.run.AccountStreams;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +116,12 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
     public OptionalLong findUncopied(String stream, StreamId copy, long first, long last) throws QueryFault {
         return first > last
                 ? OptionalLong.empty()
-                : new StreamComparer(client()).findUncopied(stream, new JnatsRawStream(cluster.accounts().client(copy.account()), copy.name()), first, last);
+                : new StreamComparer(client())
+                        .findUncopied(
+                                stream,
+                                new JnatsRawStream(cluster.accounts().client(copy.account()), copy.name()),
+                                first,
+                                last);
     }
 
     @Override

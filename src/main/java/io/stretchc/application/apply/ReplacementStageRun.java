@@ -11,9 +11,12 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.replace.AccountMove;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
+import io.stretchc.recovery.stages.replace.run.AccountMoveRun;
+import io.stretchc.recovery.stages.replace.run.MoveSessions;
 import io.stretchc.recovery.stages.replace.run.ReplacementRun;
 import io.stretchc.recovery.stages.replace.run.ReplacementSession;
 import java.nio.file.Path;
@@ -43,7 +46,7 @@ final class ReplacementStageRun implements AutoCloseable {
     }
 
     void checkCredentials() throws ApplyFailure, QueryFault {
-        new AccountCredentials(cluster, List.of(approved.stream().account())).requirePresent("");
+        new AccountCredentials(cluster, approved.accounts()).requirePresent("");
     }
 
     /** Returns what is left of the replacement, and refuses if that is impossible now, or not approved. */
@@ -83,19 +86,31 @@ final class ReplacementStageRun implements AutoCloseable {
     void apply(ApplyRun.StartListener listener, BooleanSupplier isInterrupted)
             throws ApplyFailure, QueryFault, RecorderFault {
         Optional<PendingReplacement> pending = check();
-        Console console = context.console();
-        var session = new ReplacementSession(
-                new LiveAccountStreams(cluster, approved.stream().account(), console.clock()),
-                cluster.look().oldestVersion().orElseThrow(),
-                console.clock(),
-                console,
-                isInterrupted);
+        ReplacementSession session = createSession(approved.stream().account(), isInterrupted);
+        AccountMove move = approved.move();
         listener.onStart();
-        if (pending.isPresent()) {
+        if (move != null) {
+            var sessions = new MoveSessions(
+                    createSession(move.formerAccount(), isInterrupted),
+                    session,
+                    new LiveStreamTransfer(
+                            cluster, move.formerAccount(), approved.stream().account()));
+            new AccountMoveRun(sessions, approved).run(pending);
+        } else if (pending.isPresent()) {
             new ReplacementRun(session, approved).run();
         } else {
             new ReplacementRun(session, approved).finish();
         }
+    }
+
+    private ReplacementSession createSession(String account, BooleanSupplier isInterrupted) throws QueryFault {
+        Console console = context.console();
+        return new ReplacementSession(
+                new LiveAccountStreams(cluster, account, console.clock()),
+                cluster.look().oldestVersion().orElseThrow(),
+                console.clock(),
+                console,
+                isInterrupted);
     }
 
     @Override

@@ -37,7 +37,9 @@ public final class RequiredCredentials {
                 .flatMap(name -> describeSource(cluster, name))
                 .orElse(SYSTEM_OPTIONS));
         var names = new TreeMap<String, String>();
-        replacements.stream().map(replacement -> replacement.stream().account()).forEach(id -> names.put(id, id));
+        replacements.stream()
+                .flatMap(replacement -> replacement.accounts().stream())
+                .forEach(id -> names.put(id, id));
         plans.forEach(plan -> accounts(plan.steps()).forEach(id -> names.put(id, plan.accountName(id))));
         for (Map.Entry<String, String> entry : names.entrySet()) {
             String account = entry.getKey();

@@ -87,22 +87,27 @@ public record StoredBackup(Path directory) {
         public void restore(
                 Transfer transfer, List<String> tags, @Nullable String cluster, int replicas, LongConsumer progress)
                 throws TransferException, IOException {
-            Duration unpackTimeout =
-                    UNPACK_TIMEOUT.plusSeconds(Math.max(0, file.counts().bytes()) / SLOWEST_BYTES_PER_SECOND);
             LOG.debug("Restoring stream {} from {}", file.stream(), archive);
             try (InputStream in = new BufferedInputStream(Files.newInputStream(archive), BUFFER_BYTES)) {
-                String answer = transfer.restore(
-                        file.stream(), file.restoreRequest(tags, cluster, replicas), unpackTimeout, maxBytes -> {
-                            byte[] chunk = in.readNBytes(maxBytes);
-                            progress.accept(chunk.length);
-                            return chunk;
-                        });
-                Optional<JetStreamApiError> error = JetStreamApiError.parse(answer);
-                if (error.isPresent()) {
-                    throw TransferException.permanent(error.get());
-                }
+                send(transfer, file, file.restoreRequest(tags, cluster, replicas), maxBytes -> {
+                    byte[] chunk = in.readNBytes(maxBytes);
+                    progress.accept(chunk.length);
+                    return chunk;
+                });
                 LOG.debug("The server has restored stream {}", file.stream());
             }
+        }
+    }
+
+    /** Sends an archive, and gives the server time to unpack it. */
+    static void send(Transfer transfer, BackupFile file, String request, Transfer.Source archive)
+            throws TransferException, IOException {
+        Duration unpackTimeout =
+                UNPACK_TIMEOUT.plusSeconds(Math.max(0, file.counts().bytes()) / SLOWEST_BYTES_PER_SECOND);
+        Optional<JetStreamApiError> error =
+                JetStreamApiError.parse(transfer.restore(file.stream(), request, unpackTimeout, archive));
+        if (error.isPresent()) {
+            throw TransferException.permanent(error.get());
         }
     }
 

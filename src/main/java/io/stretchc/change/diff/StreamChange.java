@@ -1,7 +1,5 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.recovery.stages.replace.StreamReplacement;
-import io.stretchc.recovery.steps.StreamId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
@@ -12,6 +10,8 @@ import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
+import io.stretchc.recovery.stages.replace.StreamReplacement;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -145,7 +145,8 @@ public record StreamChange(
 
     /** Returns this change as a replacement, if it renames or moves the stream, or has a setting that needs one. */
     StreamChange asReplacementIfNeeded(StreamId former, StreamId declared, ServerVersion version) {
-        if (former.equals(declared) && settings.stream().noneMatch(change -> PendingReplacement.isNeededFor(change, version))) {
+        if (former.equals(declared)
+                && settings.stream().noneMatch(change -> PendingReplacement.isNeededFor(change, version))) {
             return this;
         }
         List<SettingChange> all = Lists.concat(StreamReplacement.describeRenaming(former, declared), settings);

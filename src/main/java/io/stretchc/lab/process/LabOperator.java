@@ -113,7 +113,7 @@ public record LabOperator(
                 .toList();
         var access = new Access(declared, List.of(), settings(), null);
         List<StreamSpec> streams = source.streamEntries().stream()
-                .map(stream -> stream.withId(idOf(stream.account()), stream.name()))
+                .map(stream -> stream.withAccounts(this::idOf))
                 .toList();
         return topology.withStreams(streams).withAccess(access);
     }

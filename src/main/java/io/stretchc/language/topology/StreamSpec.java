@@ -5,6 +5,7 @@ import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.StreamPath;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +113,20 @@ public record StreamSpec(
     public StreamSpec withId(AccountName otherAccount, StreamName otherName) {
         return new StreamSpec(
                 otherName, otherAccount, presence, replicas, placement, config, consumers, isMirrored, renamedFrom);
+    }
+
+    /** Returns a copy that knows its account, and the one that it moves from, under other names. */
+    public StreamSpec withAccounts(UnaryOperator<AccountName> translation) {
+        String former = renamedFrom;
+        if (former != null && former.contains("/")) {
+            int slash = former.lastIndexOf('/');
+            former = translation
+                            .apply(new AccountName(former.substring(0, slash)))
+                            .text()
+                    + former.substring(slash);
+        }
+        return new StreamSpec(
+                name, translation.apply(account), presence, replicas, placement, config, consumers, isMirrored, former);
     }
 
     /** Returns a copy with other settings. */

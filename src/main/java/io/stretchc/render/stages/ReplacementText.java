@@ -1,6 +1,7 @@
 package io.stretchc.render.stages;
 
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.stages.replace.AccountMove;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +28,13 @@ record ReplacementText(StreamReplacement replacement) {
         sentences.add(Messages.format("""
                 Its %s [message|messages] and its durable consumers are copied, with their sequences and positions. It is \
                 deleted once the copy was compared with it. Until the copy accepts writes, a failure restores it.""", replacement.messages()));
-        sentences.add(describeWriters());
-        sentences.add(describeReaders());
+        AccountMove move = replacement.move();
+        sentences.addAll(
+                move == null
+                        ? List.of(describeWriters(), describeReaders())
+                        : new MoveText(replacement, move).sentences(estimateSeconds()));
+        sentences.add(
+                "A message that was acknowledged out of order may be delivered again. Ephemeral consumers are deleted.");
         if (replacement.makesWorkQueue()) {
             sentences.add("As a work queue, it no longer has the messages that its consumers have acknowledged.");
         } else if (!replacement.restartedConsumers().isEmpty()) {
@@ -50,17 +56,18 @@ record ReplacementText(StreamReplacement replacement) {
                 : "Writers wait once, " + wait;
     }
 
-    private String describeReaders() {
-        long seconds = FIXED_SECONDS
+    private long estimateSeconds() {
+        return FIXED_SECONDS
                 + Math.max(replacement.messages() / MESSAGES_PER_SECOND, replacement.bytes() / BYTES_PER_SECOND);
-        String wait = replacement.keepsName()
+    }
+
+    private String describeReaders() {
+        return replacement.keepsName()
                 ? Messages.format("""
                         Readers wait while the messages are copied back, for an estimated %s s, and must then subscribe again. \
-                        Meanwhile, a client that gets, deletes or purges messages finds only those that are copied.""", seconds)
+                        Meanwhile, a client that gets, deletes or purges messages finds only those that are copied.""", estimateSeconds())
                 : Messages.format(
                         "Readers wait for some seconds, and must then use the name `%s`.",
                         replacement.stream().name());
-        return wait
-                + " A message that was acknowledged out of order may be delivered again. Ephemeral consumers are deleted.";
     }
 }

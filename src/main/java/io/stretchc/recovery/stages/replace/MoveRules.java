@@ -1,10 +1,11 @@
 package io.stretchc.recovery.stages.replace;
 
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import java.util.Optional;
+import io.stretchc.language.topology.ServerVersion;
 import java.util.Collection;
+import java.util.Optional;
+
 /** Finds why a stream cannot move to another account, beyond the {@link ReplacementRules} for every replacement. */
 record MoveRules(ResolvedTopology topology, Collection<StreamState> existing, ServerVersion version) {
     Optional<ReplacementRules.Obstacle> findObstacle(PendingReplacement pending) {

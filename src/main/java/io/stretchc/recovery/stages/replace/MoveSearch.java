@@ -1,18 +1,19 @@
 package io.stretchc.recovery.stages.replace;
 
-import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.compiler.compile.StreamSettings;
-import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.recovery.steps.StreamId;
-import java.util.stream.Stream;
-import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.ServerFact;
-import java.util.Optional;
-import java.util.List;
-import java.util.function.Function;
-import java.time.Duration;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.compile.StreamSettings;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ServerFact;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /** Finds the move to its account that a declared stream needs, or that an earlier run has begun. */
 record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>> existing, ServerVersion version) {
     Optional<PendingReplacement> find() {
@@ -35,13 +36,19 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
                 .filter(stream -> PendingReplacement.formOf(stream).isCopyOf(origin.name()));
         boolean hasBegun = marked.isPresent()
                 || leaving.isPresent()
-                || original.filter(stream -> PendingReplacement.formOf(stream).isParkedOrigin()).isPresent();
-        if (!hasBegun && (original.isEmpty() || own.isPresent() || arrived.filter(this::isCopyOfOwn).isPresent())) {
+                || original.filter(stream -> PendingReplacement.formOf(stream).isParkedOrigin())
+                        .isPresent();
+        if (!hasBegun
+                && (original.isEmpty()
+                        || own.isPresent()
+                        || arrived.filter(this::isCopyOfOwn).isPresent())) {
             return Optional.empty();
         }
-        Optional<StreamState> moved = arrived.filter(stream -> findMarkedOrigin(stream).isPresent());
-        List<StreamState> parts =
-                Stream.of(own, moved, leaving, original).flatMap(Optional::stream).toList();
+        Optional<StreamState> moved =
+                arrived.filter(stream -> findMarkedOrigin(stream).isPresent());
+        List<StreamState> parts = Stream.of(own, moved, leaving, original)
+                .flatMap(Optional::stream)
+                .toList();
         StreamState source = PendingReplacement.findSource(parts).orElseThrow();
         List<StreamSettingChange> changes = PendingReplacement.findChanges(source, declared, version);
         boolean isThroughTemporary = moved.isPresent()
@@ -58,7 +65,8 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
                 isThroughTemporary
                         ? PendingReplacement.findRestartedConsumers(source, version)
                         : findUnarchivedConsumers(source),
-                new AccountMove(origin.account(), isThroughTemporary, findHold(source).toSeconds()));
+                new AccountMove(
+                        origin.account(), isThroughTemporary, findHold(source).toSeconds()));
         return Optional.of(new PendingReplacement(replacement, source, parts));
     }
 
@@ -79,7 +87,8 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
 
     /** An archive of files has only the consumers that the leader of the stream stores in files. */
     private List<String> findUnarchivedConsumers(StreamState source) {
-        if (ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(version) || PendingReplacement.formOf(source).isWorkQueue()) {
+        if (ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(version)
+                || PendingReplacement.formOf(source).isWorkQueue()) {
             return List.of();
         }
         List<String> restarted = PendingReplacement.findRestartedConsumers(source, version);

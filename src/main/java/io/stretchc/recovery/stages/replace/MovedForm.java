@@ -1,13 +1,14 @@
 package io.stretchc.recovery.stages.replace;
 
-import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.compiler.compile.StreamEdit;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+
 /**
  * The configuration of a stream in its new account, until its move is complete. Its metadata names the stream that moves.
  *
@@ -23,7 +24,10 @@ public record MovedForm(ReplacementForm form) {
     }
 
     public Optional<StreamId> findOrigin() {
-        return Optional.ofNullable(JsonText.parseOrMissing(form.json()).path(METADATA).path(ORIGIN_KEY).textValue())
+        return Optional.ofNullable(JsonText.parseOrMissing(form.json())
+                        .path(METADATA)
+                        .path(ORIGIN_KEY)
+                        .textValue())
                 .flatMap(StreamId::parse);
     }
 

@@ -105,8 +105,7 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
     }
 
     /** Messages are larger in files than in memory, so a copy also gets a higher {@code max_bytes} at once. */
-    static List<StreamSettingChange> findChanges(
-            StreamState source, StreamSpec declared, ServerVersion version) {
+    static List<StreamSettingChange> findChanges(StreamState source, StreamSpec declared, ServerVersion version) {
         if (!source.config().isKnown()) {
             return List.of();
         }

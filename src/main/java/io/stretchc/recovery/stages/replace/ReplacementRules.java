@@ -13,7 +13,6 @@ import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamName;
-import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.steps.StreamId;
@@ -100,8 +99,10 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
     private Optional<Obstacle> findInNames(PendingReplacement pending) {
         StreamReplacement replacement = pending.replacement();
         StreamId origin = replacement.origin();
-        if (replacement.usesMirror() && Stream.of(origin, replacement.stream())
-                .anyMatch(id -> !new StreamName(id.name()).bucketSubjects().isEmpty())) {
+        if (replacement.usesMirror()
+                && Stream.of(origin, replacement.stream())
+                        .anyMatch(id ->
+                                !new StreamName(id.name()).bucketSubjects().isEmpty())) {
             return obstacle("clients would read outdated values from the bucket while it is copied", """
                     Revert the change in the topology. To change it anyway, declare a bucket with another name, copy the \
                     values while no client writes, and then move the clients to it.""");
@@ -118,8 +119,8 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         }
         return topology.source().streams().stream()
                 .filter(other -> !StreamId.of(other).equals(replacement.stream()))
-                .filter(other ->
-                        StreamId.of(other).equals(origin) || StreamId.formerOf(other).equals(Optional.of(origin)))
+                .filter(other -> StreamId.of(other).equals(origin)
+                        || StreamId.formerOf(other).equals(Optional.of(origin)))
                 .findFirst()
                 .map(other -> new Obstacle(
                         Messages.format("the topology also declares it as `%s`", StreamId.of(other)),

@@ -31,12 +31,15 @@ public record StreamReplacement(
         @JsonProperty("restarted_consumers") @Stored(optional = true)
         List<String> restartedConsumers,
 
-        @JsonProperty("move") @Stored(optional = true) @Nullable AccountMove move) {
+        @JsonProperty("move") @Stored(optional = true) @Nullable
+        AccountMove move) {
     private static final String RETENTION = "retention";
 
     /** Returns the stream that is replaced. */
     public StreamId origin() {
-        return formerName == null ? stream : new StreamId(move == null ? stream.account() : move.formerAccount(), formerName);
+        return formerName == null
+                ? stream
+                : new StreamId(move == null ? stream.account() : move.formerAccount(), formerName);
     }
 
     /** Returns the accounts in which it works. */
@@ -59,7 +62,8 @@ public record StreamReplacement(
         return origin().equals(other.origin())
                 && (usesMirror() || !other.usesMirror())
                 && other.changes.stream()
-                        .allMatch(change -> changes.contains(change) || (move != null && change.setting().equals("storage")));
+                        .allMatch(change -> changes.contains(change)
+                                || (move != null && change.setting().equals("storage")));
     }
 
     public boolean makesWorkQueue() {

@@ -86,7 +86,7 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
         }
         // Under the same name, two copies exist at a time, and only an origin in the same storage makes room for the
         // second.
-        int copies = replacement.keepsName() && changesStorage ? 2 : 1;
+        int copies = (replacement.keepsName() || replacement.move() != null) && changesStorage ? 2 : 1;
         long each = Math.max(bytes, result.maxBytes());
         List<StreamState> staying = snapshot.streams().stream()
                 .filter(stream -> stream.equals(source) || !pending.parts().contains(stream))
@@ -105,8 +105,22 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
                         "Free some storage, or raise the limit of the server and deploy that with `stretchc plan --target SERVER TOPOLOGY`.");
             }
         }
+        Optional<String> inNewAccount = replacement.move() == null
+                ? Optional.empty()
+                : new NewAccountRoom(topology, snapshot).explainExcess(pending, each);
+        if (inNewAccount.isPresent()) {
+            return refuse(
+                    Refusal.Reason.ACCOUNT_LIMIT,
+                    pending,
+                    Messages.format(
+                                    "account `%s` cannot take it: ",
+                                    replacement.stream().account())
+                            + inNewAccount.get(),
+                    "Raise the limits of that account in the same change.");
+        }
         return new JetStreamLimits(topology.source(), snapshot)
                 .account(source.account())
+                .filter(account -> replacement.usesMirror())
                 .map(account -> account.withUsageOf(staying))
                 .flatMap(account ->
                         account.explainExcessOfNewStreams(1, source.config().replicas(), storage, copies * each))

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.stages.replace.run;
 
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -8,6 +7,7 @@ import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

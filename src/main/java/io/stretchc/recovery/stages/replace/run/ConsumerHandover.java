@@ -160,11 +160,8 @@ record ConsumerHandover(AccountStreams origins, String origin, ReplacementSessio
     }
 
     private void pause(AccountStreams streams, String stream, SiteConsumer consumer) throws ApplyFailure, QueryFault {
-        streams
-                .updateConsumer(
-                        stream,
-                        consumer,
-                        consumer.configAsStandby(session.clock().now()));
+        streams.updateConsumer(
+                stream, consumer, consumer.configAsStandby(session.clock().now()));
     }
 
     /** Gives the consumers of the copy the pauses and the thresholds of their originals. */
@@ -209,11 +206,11 @@ record ConsumerHandover(AccountStreams origins, String origin, ReplacementSessio
         return readDurable(origins, origin);
     }
 
-    private static List<AccountStreams.ConsumerReading> readDurable(AccountStreams streams, String stream) throws QueryFault {
+    private static List<AccountStreams.ConsumerReading> readDurable(AccountStreams streams, String stream)
+            throws QueryFault {
         var durable = new ArrayList<AccountStreams.ConsumerReading>();
         for (String name : streams.listConsumers(stream)) {
-            streams
-                    .findConsumer(stream, name)
+            streams.findConsumer(stream, name)
                     .filter(AccountStreams.ConsumerReading::isDurable)
                     .ifPresent(durable::add);
         }

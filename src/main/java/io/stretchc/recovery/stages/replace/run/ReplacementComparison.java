@@ -1,12 +1,12 @@
 package io.stretchc.recovery.stages.replace.run;
 
-import io.stretchc.recovery.steps.StreamId;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,7 +49,8 @@ final class ReplacementComparison {
     /** Compares the subjects, times, headers and payloads up to a sequence, as far as that is not done yet. */
     void compareContents(long end) throws ApplyFailure, QueryFault {
         session.await(PATIENCE, () -> {
-            OptionalLong uncopied = origins.findUncopied(origin, new StreamId(streams.account(), copy), compared + 1, end);
+            OptionalLong uncopied =
+                    origins.findUncopied(origin, new StreamId(streams.account(), copy), compared + 1, end);
             compared = uncopied.orElse(end + 1) - 1;
             return uncopied.isEmpty() ? Optional.empty() : Optional.of(describeMissing(uncopied.getAsLong()));
         });
@@ -109,6 +110,17 @@ final class ReplacementComparison {
                             deleted or purged messages in `%s`, repeat that in `%s`. Otherwise delete stream `%s`, which is only \
                             a copy""", copy, missing.first(), origin, copy, origin, copy));
         });
+    }
+
+    /** Returns the last sequence of a parked origin, and requires that its open copy was compared up to there. */
+    static long requireCopiedEnd(AccountStreams.Reading parked, String origin, AccountStreams.Reading open, String copy)
+            throws ApplyFailure {
+        return parked.form()
+                .findCopiedEnd()
+                .filter(end -> end == parked.lastSequence() && end <= open.lastSequence())
+                .orElseThrow(() -> ApplyFailure.stopped(ApplyFailure.Reason.UNPLANNED_LOSS, """
+                        stream `%s` accepts writes, but is not known to have all messages of `%s`. Save those that \
+                        it lacks, and then delete `%s`""", copy, origin, origin));
     }
 
     private String describeMissing(long sequence) {

@@ -13,26 +13,31 @@ import java.util.Optional;
  * same name takes two, through a temporary stream that accepts the writes while the messages are copied back.
  */
 public record ReplacementRun(ReplacementSession session, StreamReplacement replacement) {
-    private interface Work {
+    interface Work {
         void run() throws ApplyFailure, QueryFault;
     }
 
+    /** Says in sentences what clients can do. */
+    interface StateReport {
+        String describe() throws QueryFault;
+    }
+
     public void run() throws ApplyFailure {
-        explainFailureOf(this::replace);
+        explainFailureOf(this::replace, replacement, this::describeState);
     }
 
     /** Completes a replacement whose origin is gone. */
     public void finish() throws ApplyFailure {
-        explainFailureOf(this::openConsumers);
+        explainFailureOf(this::openConsumers, replacement, this::describeState);
     }
 
-    private void explainFailureOf(Work work) throws ApplyFailure {
+    static void explainFailureOf(Work work, StreamReplacement replacement, StateReport state) throws ApplyFailure {
         try {
             work.run();
         } catch (ApplyFailure e) {
-            throw e.hasReason(ApplyFailure.Reason.LOCK_HELD) ? e : stop(e.summary());
+            throw e.hasReason(ApplyFailure.Reason.LOCK_HELD) ? e : stop(replacement, e.summary(), state);
         } catch (QueryFault e) {
-            throw stop(Messages.toOneLine(e.getMessage()));
+            throw stop(replacement, Messages.toOneLine(e.getMessage()), state);
         }
     }
 
@@ -74,31 +79,36 @@ public record ReplacementRun(ReplacementSession session, StreamReplacement repla
         return session.streams().find(stream).map(AccountStreams.Reading::form);
     }
 
-    private ApplyFailure stop(String cause) {
+    private static ApplyFailure stop(StreamReplacement replacement, String cause, StateReport state) {
+        String described;
+        try {
+            described = state.describe();
+        } catch (QueryFault e) {
+            described = "Publishers and consumers may be waiting.";
+        }
         return ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, """
                 stream `%s` is not replaced: %s
 
-                %s Fix the cause, then run this command again to resume.""", replacement.origin(), cause, describeState());
+                %s Fix the cause, then run this command again to resume.""", replacement.origin(), cause, described);
     }
 
-    private String describeState() {
+    private String describeState() throws QueryFault {
         String origin = replacement.origin().name();
         String name = replacement.stream().name();
-        try {
-            if (find(origin)
-                    .filter(form -> form.isOpen() && form.findOrigin().isEmpty())
-                    .isPresent()) {
-                return "The stream accepts writes, and its consumers work.";
-            }
-            for (String copy : List.of(name, ReplacementForm.temporaryName(name))) {
-                if (find(copy).filter(ReplacementForm::isOpen).isPresent()) {
-                    return Messages.format(
-                            "Stream `%s` has the messages and accepts writes, but consumers wait.", copy);
-                }
-            }
-            return "Publishers and consumers wait.";
-        } catch (QueryFault e) {
-            return "Publishers and consumers may be waiting.";
+        if (find(origin)
+                .filter(form -> form.isOpen() && form.findOrigin().isEmpty())
+                .isPresent()) {
+            return "The stream accepts writes, and its consumers work.";
         }
+        for (String copy : List.of(name, ReplacementForm.temporaryName(name))) {
+            if (find(copy).filter(ReplacementForm::isOpen).isPresent()) {
+                return describeOpenCopy(copy);
+            }
+        }
+        return "Publishers and consumers wait.";
+    }
+
+    static String describeOpenCopy(String copy) {
+        return Messages.format("Stream `%s` has the messages and accepts writes, but consumers wait.", copy);
     }
 }

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.stages.replace.run;
 
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.platform.text.Messages;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;

@@ -5,11 +5,9 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.compiler.compile.StreamSettingChange;
-import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -196,13 +194,6 @@ final class StreamHandover {
 
     @CanIgnoreReturnValue
     private long requireCopiedEnd() throws ApplyFailure, QueryFault {
-        AccountStreams.Reading parked = session.require(origin);
-        long reached = session.require(copy).lastSequence();
-        return parked.form()
-                .findCopiedEnd()
-                .filter(end -> end == parked.lastSequence() && end <= reached)
-                .orElseThrow(() -> ApplyFailure.stopped(ApplyFailure.Reason.UNPLANNED_LOSS, """
-                        stream `%s` accepts writes, but is not known to have all messages of `%s`. Save those that \
-                        it lacks, and then delete `%s`""", copy, origin, origin));
+        return ReplacementComparison.requireCopiedEnd(session.require(origin), origin, session.require(copy), copy);
     }
 }
