@@ -120,7 +120,7 @@ final class EditedCluster extends Operator implements AutoCloseable {
             assertThat(request(stream, "text").has("seq")).isTrue();
         }
         for (int count = 0; count < 10; count++) {
-            await().until(() -> acknowledgeNext(stream));
+            await().pollDelay(Duration.ZERO).until(() -> acknowledgeNext(stream));
         }
     }
 

@@ -149,13 +149,7 @@ final class FaultyCluster implements AutoCloseable {
     // Commands
 
     CommandRun stretchc(String... arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                Path.of("target/stretchc.jar").toAbsolutePath().toString()));
-        command.addAll(List.of(arguments));
+        List<String> command = StretchcProcess.command(List.of(arguments));
         Path out = Files.createTempFile(home, arguments[0], ".out");
         Path err = Files.createTempFile(home, arguments[0], ".err");
         var builder = new ProcessBuilder(command)

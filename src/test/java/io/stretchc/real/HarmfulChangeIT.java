@@ -37,20 +37,10 @@ final class HarmfulChangeIT {
         }
     }
 
-    @Test
-    @Tag("slow")
-    void fiveDestructiveChangesAreUndone(@TempDir Path home) throws Exception {
-        undoFiveChanges(home, "2.15.4");
-    }
-
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15"})
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
     @Tag("long")
-    void theyAreUndoneOnOlderVersions(String version, @TempDir Path home) throws Exception {
-        undoFiveChanges(home, version);
-    }
-
-    private static void undoFiveChanges(Path home, String version) throws IOException {
+    void fiveDestructiveChangesAreUndone(String version, @TempDir Path home) throws IOException {
         int port = FIRST_PORT + 30;
         try (var cluster = new EditedCluster(home, version, port, KEY, KEYS)) {
             cluster.environment.putAll(KEYS);

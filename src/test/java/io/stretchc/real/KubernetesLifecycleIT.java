@@ -35,7 +35,6 @@ final class KubernetesLifecycleIT extends OnKubernetes {
     void clusterSurvivesChangesAndASiteLossWithStandIns() throws Exception {
         boot("2.12.15");
         deploy();
-        reloadAndRestart();
         HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
         loseEast();
         failOver(Technique.STAND_INS);
@@ -52,6 +51,7 @@ final class KubernetesLifecycleIT extends OnKubernetes {
     void aSecondFailoverNeedsNoEditOfTheTopology() throws Exception {
         boot("2.12.15");
         deploy();
+        reloadAndRestart();
         loseEast();
         failOver(Technique.STAND_INS);
         restartAllSurvivors();
@@ -300,7 +300,7 @@ final class KubernetesLifecycleIT extends OnKubernetes {
 
     /** The change must reach the stand-ins, too. Otherwise the next plan would not be empty. */
     private void changeWhileFailedOver() throws IOException {
-        operator.edit("max_connections: 5000", "max_connections: 4000");
+        operator.edit("max_connections: 10000", "max_connections: 4000");
         operator.plan("--lost", "east");
         operator.apply("--attest-lost", "east", "--reason", "the test killed its servers");
         assertThat(settingOf("west", "west-2", "max_connections")).isEqualTo("4000");

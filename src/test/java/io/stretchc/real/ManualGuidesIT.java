@@ -27,7 +27,7 @@ final class ManualGuidesIT {
     private Path home = Path.of("");
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theReadmeBehavesAsDocumented() throws Exception {
         Files.writeString(
                 home.resolve("prod.yaml"), Walkthrough.firstYamlBlock(Files.readString(Path.of("README.md"))));
@@ -58,7 +58,7 @@ final class ManualGuidesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theMonitoringCommandsPassOnAHealthyCluster() throws Exception {
         try (var reader = open("src/docs/monitoring.md")) {
             // The first elections may put leaders outside their preferred site.

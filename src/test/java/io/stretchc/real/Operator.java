@@ -122,15 +122,12 @@ abstract class Operator {
     }
 
     static List<String> java(Class<?> program, List<String> arguments) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        if (program == Main.class) {
+            return StretchcProcess.command(arguments);
+        }
         return Lists.concat(
-                List.of(
-                        java,
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program.getName()),
+                Lists.concat(
+                        StretchcProcess.JAVA, List.of("-cp", System.getProperty("java.class.path"), program.getName())),
                 arguments);
     }
 

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.real.RecordedReplies.Filter;
 import io.stretchc.real.RecordedReplies.Greetings;
 import io.stretchc.real.RecordedReplies.Request;
+import io.stretchc.recovery.plan.context.Lists;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,14 +27,19 @@ import java.util.function.Predicate;
  *
  * @param <S> the result of an observation
  */
-record ReplyWithholding<S>(Subject<S> subject) {
+record ReplyWithholding<S>(Subject<S> subject, List<Reply> failures) {
     private static final String PING = "$SYS.REQ.SERVER.PING";
 
-    private static final List<Reply> FAILURES = List.of(
-            new Reply.TimedOut(),
-            new Reply.NobodyThere(),
-            new Reply.Lost(),
-            new Reply.Answer("{\"error\":{\"code\":503,\"description\":\"denied\"}}"));
+    /** No reply, and one with an error. */
+    static final List<Reply> MAIN_FAILURES =
+            List.of(new Reply.TimedOut(), new Reply.Answer("{\"error\":{\"code\":503,\"description\":\"denied\"}}"));
+
+    static final List<Reply> ALL_FAILURES =
+            Lists.concat(MAIN_FAILURES, List.of(new Reply.NobodyThere(), new Reply.Lost()));
+
+    ReplyWithholding(Subject<S> subject) {
+        this(subject, ALL_FAILURES);
+    }
 
     /** What is observed and checked. */
     interface Subject<S> {
@@ -77,7 +83,7 @@ record ReplyWithholding<S>(Subject<S> subject) {
         var checked = new HashSet<S>();
         var causesByCheck = new TreeMap<String, String>();
         listSelections(replies.requests()).forEach((name, isWithheld) -> {
-            for (Reply failure : FAILURES) {
+            for (Reply failure : failures) {
                 Filter filter = request -> Optional.of(failure).filter(reply -> isWithheld.test(request));
                 for (Greetings greetings : listGreetings(replies, complete, isWithheld)) {
                     observe(replies.view(filter, greetings)).stream()

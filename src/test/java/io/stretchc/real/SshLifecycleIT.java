@@ -42,7 +42,18 @@ final class SshLifecycleIT extends OnSystemdHosts {
         }
     }
 
+    /** {@link SshAdoptionIT} has a reload and an upgrade. */
     @Test
+    void clusterSurvivesANewServerAHarmfulChangeAndOutages() throws Exception {
+        deploy("2.12.15");
+        addAServer();
+        HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
+        assertVerified();
+        surviveOutages(Technique.STAND_INS);
+    }
+
+    @Test
+    @Tag("long")
     void clusterSurvivesChangesAndOutagesWithStandIns() throws Exception {
         runLifecycle("2.12.8", "2.12.15", Technique.STAND_INS);
     }
@@ -61,17 +72,24 @@ final class SshLifecycleIT extends OnSystemdHosts {
 
     private void runLifecycle(String firstVersion, String version, Technique technique, String... restoreOptions)
             throws Exception {
-        hosts = bootHosts(ALL.size());
-        operator = createOperator(hosts, PARIS.size(), firstVersion);
-        assertThat(operator.planAndApply().scenario().isFirstDeployment()).isTrue();
-        writer = new OrdersWriter(operator, ALL, hosts::onOperatorMachine);
-        writer.awaitWrites();
-
+        deploy(firstVersion);
         changeALimit();
         addAServer();
         rollBackAConfigurationThatCannotStart();
         HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
         upgrade(firstVersion, version);
+        surviveOutages(technique, restoreOptions);
+    }
+
+    private void deploy(String version) throws Exception {
+        hosts = bootHosts(ALL.size());
+        operator = createOperator(hosts, PARIS.size(), version);
+        assertThat(operator.planAndApply().scenario().isFirstDeployment()).isTrue();
+        writer = new OrdersWriter(operator, ALL, hosts::onOperatorMachine);
+        writer.awaitWrites();
+    }
+
+    private void surviveOutages(Technique technique, String... restoreOptions) throws Exception {
         failOver(technique);
         bootLostSiteBehindAPartition();
         restoreOnOldDisks(restoreOptions);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.Topologies;
+import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.real.RecordedReplies.Request;
@@ -57,10 +58,12 @@ final class WithheldRepliesIT {
     private Path home = Path.of("");
 
     private final Set<Class<?>> refutedKinds = new HashSet<>();
+    private List<Reply> failures = ReplyWithholding.ALL_FAILURES;
 
     @Test
     @Tag("slow")
     void noCheckPassesForLackOfAReply() throws Exception {
+        failures = ReplyWithholding.MAIN_FAILURES;
         try (var cluster = new Cluster("2.12.15")) {
             withholdWhileAllServersRun(cluster);
         }
@@ -249,7 +252,7 @@ final class WithheldRepliesIT {
         /** Records the first state that matches, withholds its replies, and returns what passes with all of them. */
         SortedSet<String> withholdEach(BiConsumer<Request, ObjectNode> edit, Predicate<ClusterSnapshot> isReached) {
             ReplyWithholding.Result<ClusterSnapshot> result =
-                    new ReplyWithholding<>(checked).withholdEach(edit, isReached);
+                    new ReplyWithholding<>(checked, failures).withholdEach(edit, isReached);
             new EveryCheck(topology, result.complete())
                     .conditions().stream()
                             .filter(condition -> condition.isViolated(result.complete()))

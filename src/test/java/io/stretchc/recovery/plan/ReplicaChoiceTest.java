@@ -131,7 +131,16 @@ final class ReplicaChoiceTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"LOG", "WORK_QUEUE", "INTEREST"})
+    @org.junit.jupiter.api.Tag("exhaustive")
+    void theKeptStateIsRightWithFurtherSettings(Kind kind) {
+        theKeptStateIsWhatClientsAcknowledgedOrThePlanBoundsAndSavesTheDifference(kind);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOG", "WORK_QUEUE", "INTEREST"})
     void theKeptStateIsWhatClientsAcknowledgedOrThePlanBoundsAndSavesTheDifference(Kind kind) {
         int repairs = 0;
         for (Case drawn : allCases(kind)) {
