@@ -66,6 +66,9 @@ public interface Hosts extends ServerStore.Finder, AutoCloseable {
         return List.of();
     }
 
+    /** Returns the value of a variable in the process of a running server; empty if it has none, or cannot be asked. */
+    Optional<String> findRunningValue(ServerName server, String variable);
+
     /** Returns the certificates in a file that the configurations on a host refer to, as PEM; empty if unknown. */
     default String readCertificates(String host, String path) {
         return "";

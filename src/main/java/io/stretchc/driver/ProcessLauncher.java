@@ -2,6 +2,8 @@ package io.stretchc.driver;
 
 import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.RouteVariables;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.HostProblem.Kind;
 import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.driver.process.LocalServer;
@@ -72,7 +74,10 @@ record ProcessLauncher(ClusterModel cluster, Map<String, String> environment) {
         replaced.keySet().retainAll(used);
         replaced.putAll(LinkVariables.select(cluster, environment));
         replaced.putAll(derivePeerUrls(server, environment::get));
-        return launch.with(replaced);
+        var kept = new HashMap<>(launch.variables());
+        findModel(server)
+                .ifPresent(model -> RouteVariables.findUnread(cluster, model).forEach(kept::remove));
+        return new Launch(launch.directory(), kept).with(replaced);
     }
 
     private static Set<String> findUsedVariables(LocalServer server) throws IOException {
@@ -148,11 +153,15 @@ record ProcessLauncher(ClusterModel cluster, Map<String, String> environment) {
     }
 
     private Map<String, String> derivePeerUrls(LocalServer server, UnaryOperator<@Nullable String> variables) {
-        return cluster.all()
-                .filter(model -> model.name().equals(server.name()) && model.role() == server.role())
-                .findFirst()
+        return findModel(server)
                 .<Map<String, String>>map(model -> PeerUrls.derive(cluster, model, variables))
                 .orElse(Map.of());
+    }
+
+    private Optional<ServerModel> findModel(LocalServer server) {
+        return cluster.all()
+                .filter(model -> model.name().equals(server.name()) && model.role() == server.role())
+                .findFirst();
     }
 
     /** The directory may be gone if the files were moved, and the store with them. */

@@ -42,10 +42,8 @@ final class IntermediateStagesIT {
     void routesGetNewCredentialsAlthoughApplyIsKilled(@TempDir Path home) throws Exception {
         try (var cluster = start(home, "2.15.4", OLD_LOGIN)) {
             cluster.change(Map.of(OLD_LOGIN, NEW_LOGIN));
-            StagedPlan plan = plan(cluster);
-            assertThat(plan.stages()).hasSize(2);
-            assertThat(plan.irreversibleStages()).containsExactly(plan.stages().get(0));
-            assertThat(plan.plans().get(0).warnings()).anyMatch(text -> text.contains("routes require no password"));
+            assertThat(plan(cluster).stages()).hasSize(2);
+            cluster.environment.remove("OLD_ROUTE");
 
             Map<String, List<ProcessHandle>> before = cluster.processes();
             cluster.environment.remove("NEW_ROUTE");
@@ -56,9 +54,12 @@ final class IntermediateStagesIT {
             Process apply = cluster.start(Main.class, cluster.applyArguments(), "killed.log");
             await().until(() -> !cluster.findRestarted(before).isEmpty());
             apply.destroyForcibly().waitFor();
-            assertThat(cluster.file("out/C/servers/n1.conf")).content().doesNotContain("authorization");
+            routePort(cluster, 3).assertRequires("C", "old", "link-Secret-1", "link-Secret-2");
             cluster.compile();
             applyWhileClientsWrite(cluster);
+            for (int number = 1; number <= EditedCluster.SERVERS.size(); number++) {
+                routePort(cluster, number).assertRequires("C", "new", "link-Secret-2", "link-Secret-1");
+            }
             cluster.assertFilesHaveNoSecrets();
         }
     }
@@ -75,7 +76,7 @@ final class IntermediateStagesIT {
 
             assertThat(plan(cluster).plans())
                     .map(Plan::title)
-                    .hasSize(5)
+                    .hasSize(4)
                     .last()
                     .asString()
                     .containsIgnoringCase("reload");
@@ -104,6 +105,21 @@ final class IntermediateStagesIT {
 
     @Test
     @Tag("long")
+    void seedRoutesLoseAndGetTheirCredentials(@TempDir Path home) throws Exception {
+        try (var cluster = start(home, "2.12.15", SEEDS + OLD_LOGIN)) {
+            cluster.change(Map.of(", " + OLD_LOGIN, ""));
+            assertThat(plan(cluster).stages()).hasSize(3);
+            applyWhileClientsWrite(cluster);
+
+            cluster.change(Map.of("seeds_per_site: 1", "seeds_per_site: 1, " + NEW_LOGIN));
+            assertThat(plan(cluster).stages()).hasSize(2);
+            applyWhileClientsWrite(cluster);
+            routePort(cluster, 3).assertRequires("C", "new", "link-Secret-2", "link-Secret-1");
+        }
+    }
+
+    @Test
+    @Tag("long")
     void aNewPlanContinuesAfterAStageWithANewPasswordInTheSameVariable(@TempDir Path home) throws Exception {
         try (var cluster = start(home, "2.15.4", OLD_LOGIN)) {
             cluster.environment.put("OLD_ROUTE", "link-Secret-3");
@@ -116,6 +132,7 @@ final class IntermediateStagesIT {
                     .text();
             cluster.tryApply("--pause-after", firstRestart);
             cluster.assertIntact();
+            routePort(cluster, 1).assertRequires("C", "old", "link-Secret-3", "link-Secret-1");
             try (var files = Files.newDirectoryStream(cluster.file(""), Operator.PLAN + "*")) {
                 for (Path file : files) {
                     Files.delete(file);
@@ -175,6 +192,10 @@ final class IntermediateStagesIT {
         cluster.environment.putAll(Map.of("OLD_ROUTE", "link-Secret-1", "NEW_ROUTE", "link-Secret-2"));
         cluster.createStream("LIVE", "\"num_replicas\":3");
         return cluster;
+    }
+
+    private static RoutePort routePort(EditedCluster cluster, int number) {
+        return new RoutePort(cluster, "127.0.0.1", FIRST_PORT + 10 + number);
     }
 
     private static String oldUrls(int servers) {

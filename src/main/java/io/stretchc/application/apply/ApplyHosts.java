@@ -117,9 +117,19 @@ final class ApplyHosts implements AutoCloseable {
     /** Checks every host that the remaining steps touch. A dry run is refused like any other. */
     void runPreflight(ServerRuntime driver, Progress progress) throws ApplyFailure {
         console.showActivity("Checking the " + places());
-        List<HostProblem> problems = driver.preflight(plan.steps().stream()
+        refuseIfBlocked(driver.preflight(plan.steps().stream()
                 .filter(step -> !progress.isDone(step.id()))
+                .toList()));
+    }
+
+    /** Checks the hosts for a later stage. The secrets that it does not list may be those that an earlier stage replaces. */
+    void runPreflightAhead(ServerRuntime driver) throws ApplyFailure {
+        refuseIfBlocked(driver.preflight(plan.steps()).stream()
+                .filter(problem -> problem.kind() != HostProblem.Kind.UNPLANNED_CHANGE)
                 .toList());
+    }
+
+    private void refuseIfBlocked(List<HostProblem> problems) throws ApplyFailure {
         problems.stream()
                 .filter(problem -> !problem.blocksApply())
                 .forEach(problem -> console.say("Warning: " + problem.describe()));

@@ -40,6 +40,7 @@ import io.stretchc.recovery.run.resume.ReplanningEngine;
 import io.stretchc.recovery.run.resume.SuccessorJournal;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -74,6 +75,7 @@ final class ClusterApply implements ApplyTarget {
     private final TopologyComparison comparison;
     private final PlanTopology source;
     private final LiveTopology topology;
+    private final PreviousRoutePassword previousRoutePassword;
     private final ApplyHosts hosts;
     private final ApplyCluster cluster;
     private final SafetyCopyDirectory safetyCopies;
@@ -114,6 +116,8 @@ final class ClusterApply implements ApplyTarget {
         var search = new ClusterTopology(chooseSiteView(), options, approved, progress);
         LiveTopology found = search.find();
         this.source = search.source();
+        this.previousRoutePassword = new PreviousRoutePassword(console, approved, found);
+        previousRoutePassword.readFromServer(source.file(), Path.of(options.out()));
         this.hosts = new ApplyHosts(console, plan, found, source.file());
         this.topology = hosts.topology();
         this.cluster =
@@ -202,6 +206,7 @@ final class ClusterApply implements ApplyTarget {
             return Optional.of(nothing.reason());
         }
         watchRemovals();
+        previousRoutePassword.require(progress);
         if (!writesCompiledFiles()) {
             hosts.runPreflight(driver(), progress);
         }
@@ -397,10 +402,12 @@ final class ClusterApply implements ApplyTarget {
     void checkAhead() throws ApplyFailure, QueryFault, CredentialsException {
         if (!plan.hasIntermediateConfiguration()) {
             drivers().checkCompiledFilesAreCurrent(source.file().toString());
-            if (console.view().intermediate() != null && PlanGoal.of(plan).changesTopology()) {
-                // The servers must not be left with an intermediate configuration.
-                hosts.runPreflight(drivers().createDriver(), progress);
-            }
+        }
+        previousRoutePassword.require(progress);
+        boolean isInstallable = !plan.hasIntermediateConfiguration() || !writesCompiledFiles();
+        if (console.view().intermediate() != null && PlanGoal.of(plan).changesTopology() && isInstallable) {
+            // The servers must not be left with an intermediate configuration.
+            hosts.runPreflightAhead(drivers().createDriver());
         }
         new AccountCredentials(cluster, requiredAccounts()).requirePresent("");
         if (PlanGoal.of(plan).changesTopology()) {
@@ -553,8 +560,7 @@ final class ClusterApply implements ApplyTarget {
 
     private String describeIntermediates() {
         return console.view().intermediate() != null && (isForecast || progress.hasAnyCall())
-                ? "\n\nServers may have an intermediate configuration. The warnings of its stage, such as one about"
-                        + " routes without a password, apply until the plan is finished."
+                ? "\n\nServers may have an intermediate configuration until the plan is finished."
                 : "";
     }
 

@@ -2,6 +2,7 @@ package io.stretchc.application.session;
 
 import io.stretchc.binary.HostBinaries;
 import io.stretchc.change.baseline.InstalledState;
+import io.stretchc.change.diff.RouteCredentialStages;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.ServerLocation;
@@ -214,10 +215,23 @@ public final class LiveHosts implements AutoCloseable {
     public InstalledState readInstalledState(ClusterSnapshot snapshot) {
         try {
             var files = new ArrayList<ServerConf>();
-            for (Hosts.ConfigurationSource source : hosts.findConfigurations()) {
-                files.add(read(source));
-            }
             var secrets = new TreeMap<ServerName, List<ServerChange.ClassifiedChange>>();
+            var loaded = new TreeMap<ServerName, ConfBlock>();
+            for (Hosts.ConfigurationSource source : hosts.findConfigurations()) {
+                ServerConf file = read(source);
+                files.add(file);
+                if (file.fingerprints().isEmpty()) {
+                    continue;
+                }
+                ConfBlock unresolved = readWithoutVariables(source);
+                if (file.fingerprints().equals(snapshot.loadedFilesOf(source.server()))) {
+                    loaded.put(source.server(), unresolved);
+                } else {
+                    RouteCredentialStages.findAwaitedPassword(unresolved)
+                            .ifPresent(change -> secrets.computeIfAbsent(source.server(), key -> new ArrayList<>())
+                                    .add(change));
+                }
+            }
             for (Hosts.InstalledChange found : hosts.findChanges()) {
                 secrets.computeIfAbsent(found.server(), key -> new ArrayList<>())
                         .add(ServerChange.ClassifiedChange.ofInstalled(found.change(), found.needsRestart()));
@@ -230,7 +244,7 @@ public final class LiveHosts implements AutoCloseable {
                 secrets.computeIfAbsent(server, key -> new ArrayList<>())
                         .add(ServerChange.ClassifiedChange.ofPodTemplate());
             }
-            return new InstalledState(files, secrets, findUndeclaredServers(snapshot));
+            return new InstalledState(files, secrets, findUndeclaredServers(snapshot)).withLoaded(loaded);
         } catch (ConfException | HostException e) {
             throw new CommandExitException(ExitCode.INVALID, e.getMessage());
         }
@@ -247,6 +261,11 @@ public final class LiveHosts implements AutoCloseable {
                 .filter(server -> server.hasNotLoadedFileOf(times.getOrDefault(server.name(), Instant.EPOCH)))
                 .map(ServerState::name)
                 .toList();
+    }
+
+    private static ConfBlock readWithoutVariables(Hosts.ConfigurationSource source) throws ConfException {
+        String text = Objects.requireNonNullElse(source.files().text(source.path()), "");
+        return new ConfReader(source.files(), variable -> null).read(source.path(), text);
     }
 
     /** The digest covers the limit that the Kubernetes driver adds, but the topology has no such setting. */

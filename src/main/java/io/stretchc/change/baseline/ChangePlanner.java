@@ -15,7 +15,6 @@ import io.stretchc.cluster.status.membership.MembershipView;
 import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.cluster.status.membership.RunningStandbys;
 import io.stretchc.compiler.compile.SettingChanges;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -215,7 +214,7 @@ public final class ChangePlanner {
 
                     To restart only the servers, run `stretchc plan --restart TOPOLOGY`."""))));
         }
-        IntermediateStages.Result way = findWay(changes, previousTopology, staging, lost);
+        IntermediateStages.Result way = findWay(changes, previous, staging, lost);
         List<Refusal> refusals = findRefusals(changes, way.obstacles());
         if (!refusals.isEmpty()) {
             return resultOf(new PlanResult.Refused(refusals));
@@ -268,10 +267,11 @@ public final class ChangePlanner {
     }
 
     private IntermediateStages.Result findWay(
-            List<ServerChange> changes, @Nullable ResolvedTopology previous, Staging staging, List<ServerName> lost) {
+            List<ServerChange> changes, PreviousConfiguration previous, Staging staging, List<ServerName> lost) {
         Optional<String> obstacle =
                 staging == Staging.NONE ? Optional.of("only plain `plan` has them") : findObstacleToStages(lost);
-        var stages = new IntermediateStages(comparison, target, previous, this::findReportedRoutes);
+        var stages = new IntermediateStages(
+                comparison, target, topologyOf(previous), server -> findLoaded(server, previous));
         return obstacle.map(cause -> stages.refuse(changes, cause)).orElseGet(() -> stages.derive(changes));
     }
 
@@ -290,11 +290,15 @@ public final class ChangePlanner {
         return ClusterDiagnosis.findPendingUpgrade(input).map(version -> "the nats-server version changes too");
     }
 
-    private Optional<List<String>> findReportedRoutes(ServerName server) {
-        return snapshot.server(server)
-                .map(state -> state.live().settings())
-                .map(settings ->
-                        ServerConf.fromReport(StreamRequest.settings(settings)).routes());
+    private Optional<ConfBlock> findLoaded(ServerName server, PreviousConfiguration previous) {
+        List<ServerConf> files =
+                previous instanceof PreviousConfiguration.ConfigurationFiles given ? given.files() : installed.files();
+        return Optional.ofNullable(installed.loaded().get(server))
+                .or(() -> files.stream()
+                        .filter(file -> file.name().equals(server.text())
+                                && file.fingerprints().equals(snapshot.loadedFilesOf(server)))
+                        .map(ServerConf::settings)
+                        .findFirst());
     }
 
     /** Plans a stage for its servers alone. If they have its configuration already, plans the next one. */
@@ -316,11 +320,7 @@ public final class ChangePlanner {
             if (next.plan() instanceof PlanResult.Refused) {
                 return next;
             }
-            boolean hasTls = interim.backbone().tls().forKind("cluster") != null;
-            return new Result(
-                    configuration.opensRoutes() ? planned.withWarning(new ServerWarning.RoutesOpen(hasTls)) : planned,
-                    result.notices(),
-                    List.of());
+            return new Result(planned, result.notices(), List.of());
         }
         return new ChangePlanner(comparison, forecast, target, hosting, installed, intermediate.after(stage))
                 .planNextStage(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, List.of());

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param secretChanges the variables and files whose content differs on this machine, by server
  * @param undeclared the running servers that the topology no longer has
  * @param inspected the servers whose files and variables were both read
- * @param loaded the compiled files that local processes have loaded, without the values of variables
+ * @param loaded the compiled files that servers have loaded, without the values of variables
  */
 public record InstalledState(
         List<ServerConf> files,
@@ -49,15 +49,18 @@ public record InstalledState(
                 Map.of());
     }
 
+    /** Returns this state with the files that the servers are known to have loaded. */
+    public InstalledState withLoaded(Map<ServerName, ConfBlock> configurations) {
+        return new InstalledState(files, secretChanges, undeclared, inspected, configurations);
+    }
+
     /** Names the changes of the route credentials and TLS, which decide the order of a rollout. */
     List<ServerChange> addRouteSecurity(
             List<ServerChange> changes, TopologyComparison comparison, ResolvedTopology target) {
         return changes.stream()
                 .map(change -> {
                     ConfBlock before = loaded.get(change.name());
-                    return before == null || change.effect() != ServerChange.Effect.RESTART
-                            ? change
-                            : comparison.addRouteSecurity(change, before, target);
+                    return before == null ? change : comparison.addRouteSecurity(change, before, target);
                 })
                 .toList();
     }

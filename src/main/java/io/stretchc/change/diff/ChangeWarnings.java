@@ -55,7 +55,7 @@ final class ChangeWarnings {
         collector.checkClusterSettings(before, after);
         collector.checkMembership(servers);
         collector.checkStages(
-                new IntermediateStages(comparison, after, before, server -> Optional.empty()).derive(servers), after);
+                new IntermediateStages(comparison, after, before, server -> Optional.empty()).derive(servers));
         after.leafClusters()
                 .forEach(cluster -> collector.warnings.addAll(new StagedChanges(effects, cluster, servers).warnings()));
         collector.checkSharedAddresses(servers, after.backbone());
@@ -87,12 +87,10 @@ final class ChangeWarnings {
         return collector.warnings;
     }
 
-    private void checkStages(IntermediateStages.Result way, ResolvedTopology after) {
+    private void checkStages(IntermediateStages.Result way) {
         way.obstacles().forEach(obstacle -> add(RefusedChange.of(obstacle)));
         if (!way.stages().isEmpty()) {
-            ClusterModel first =
-                    way.stages().get(0).configuration().applyTo(after).backbone();
-            add(new RouteWarning.StagesNeeded(way.stages(), first.tls().forKind("cluster") != null));
+            add(new RouteWarning.StagesNeeded(way.stages()));
         }
     }
 

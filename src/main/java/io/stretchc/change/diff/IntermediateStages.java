@@ -2,18 +2,21 @@ package io.stretchc.change.diff;
 
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
+import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
+import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.IntermediateConfiguration.Route;
-import io.stretchc.compiler.resolve.IntermediateConfiguration.RoutePort;
 import io.stretchc.compiler.resolve.IntermediateConfiguration.RouteTls;
+import io.stretchc.compiler.resolve.PreviousRouteCredentials;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.compiler.resolve.RouteVariables;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.platform.text.Messages;
@@ -32,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  * what is left to change, so an interrupted rollout is planned like a new one.
  *
  * <ol>
- *   <li>Servers give up the previous route credentials, those that all others list first. They cannot dial with both: a server
- *       keeps one URL for each peer, and may keep the one that is rejected (2.15.4).
+ *   <li>Servers get the new route credentials, and dial those that follow with the {@link PreviousRouteCredentials}.
  *   <li>Servers list all old and new addresses, while these or the authorization change.
  *   <li>Servers restart with the previous TLS of the routes, so that the last stage only reloads.
  *   <li>Servers trust both CAs, first with the previous certificates and then with the new ones.
@@ -64,24 +66,24 @@ public final class IntermediateStages {
     private final ResolvedTopology target;
     private final ClusterModel cluster;
     private final @Nullable ResolvedTopology previous;
-    private final Function<ServerName, Optional<List<String>>> reportedRoutes;
+    private final Function<ServerName, Optional<ConfBlock>> loaded;
 
     /**
      * Prepares the derivation.
      *
      * @param previous the topology that the servers ran before the first stage; null if it is unknown
-     * @param reportedRoutes finds the addresses that a running server lists
+     * @param loaded finds the configuration of a running server
      */
     public IntermediateStages(
             TopologyComparison comparison,
             ResolvedTopology target,
             @Nullable ResolvedTopology previous,
-            Function<ServerName, Optional<List<String>>> reportedRoutes) {
+            Function<ServerName, Optional<ConfBlock>> loaded) {
         this.comparison = comparison;
         this.target = target;
         this.cluster = target.backbone();
         this.previous = previous;
-        this.reportedRoutes = reportedRoutes;
+        this.loaded = loaded;
     }
 
     /** Returns the stages for the changes of all servers. */
@@ -107,7 +109,7 @@ public final class IntermediateStages {
                 if (stages.contains(stage)) {
                     throw new ImpossibleException("no intermediate configuration keeps the servers connected");
                 }
-                checkRoutesVariable(stage.configuration());
+                checkRoutesVariable(stage.configuration(), search(remaining));
                 stages.add(stage);
                 remaining = after(stage, remaining);
             }
@@ -129,9 +131,6 @@ public final class IntermediateStages {
     private Optional<String> findLimitation(List<ServerChange> changes) {
         if (cluster.isMirroredSite() || cluster.isSuperCluster()) {
             return Optional.of("the topology has several clusters");
-        }
-        if (target.source().lifecycle().managesHosts()) {
-            return Optional.of("its driver installs only the declared configurations");
         }
         if (target.source().acceptsOtherConfigurations()) {
             return Optional.of("the topology accepts other configurations than the compiled ones (IV108)");
@@ -180,21 +179,30 @@ public final class IntermediateStages {
         return change.kind().equals("accounts.*") && change.how() == How.ADDED;
     }
 
-    /** With authorization, the list of routes is a variable, which then needs another value in each stage. */
-    private void checkRoutesVariable(IntermediateConfiguration configuration) throws ImpossibleException {
-        String variable = RouteAuthorization.findRoutesVariable(
-                        configuration.applyTo(target).backbone())
-                .orElse(null);
-        if (variable == null || configuration.routes().isEmpty()) {
-            return;
+    /** With authorization, the list of routes is a variable, which has another name and value in such a stage. */
+    private void checkRoutesVariable(IntermediateConfiguration configuration, StagedChanges search)
+            throws ImpossibleException {
+        ClusterModel interim = configuration.applyTo(target).backbone();
+        for (ServerModel server : interim.servers()) {
+            if (RouteVariables.find(interim, server)
+                            .filter(RouteVariables::isIntermediate)
+                            .isPresent()
+                    && server.extra().get("include") != null) {
+                throw new ImpossibleException("the servers may read their routes from an included file");
+            }
         }
-        if (target.source().lifecycle().kind() != Lifecycle.Kind.PROCESS) {
+        String variable = RouteAuthorization.findRoutesVariable(cluster).orElse(null);
+        String value = variable == null ? null : comparison.environment().apply(variable);
+        if (value != null
+                && search.findFormerAddresses().values().stream().anyMatch(former -> value.contains("@" + former))) {
             throw new ImpossibleException(
-                    Messages.format("its driver cannot change the variable `%s` of the servers", variable));
+                    Messages.format("`%s` is set here with the previous addresses; unset it", variable));
         }
-        if (comparison.environment().apply(variable) != null) {
+        if (cluster.servers().stream()
+                .flatMap(server -> PeerUrls.find(cluster, server, String.valueOf(variable)).stream())
+                .anyMatch(urls -> urls.isSetWithOtherCredentials(comparison.environment()))) {
             throw new ImpossibleException(
-                    Messages.format("`%s` is set here; unset it, so that the driver derives it", variable));
+                    Messages.format("`%s` is set here with other credentials; unset it", variable));
         }
     }
 
@@ -205,13 +213,17 @@ public final class IntermediateStages {
         RouteTls tls = chooseTls(changes).orElse(null);
         List<ServerName> closed = search.findServersWithOtherCredentials();
         if (!closed.isEmpty()) {
-            List<HostPort> addresses = cluster.servers().stream()
-                    .map(server -> formerAddresses.getOrDefault(server.name(), server.routeAddress()))
-                    .toList();
+            PreviousRouteCredentials credentials = new RouteCredentialStages(cluster, this::findRunningConfiguration)
+                    .find(closed, formerAddresses)
+                    .orElseThrow(() ->
+                            new ImpossibleException("the servers do not all require one route user with a password"));
+            Stream<HostPort> addresses = cluster.servers().stream()
+                    .map(server -> closed.contains(server.name())
+                            ? server.routeAddress()
+                            : formerAddresses.getOrDefault(server.name(), server.routeAddress()));
             return new Stage(
-                    IntermediateConfiguration.withOpenRoutes(
-                            toRoutes(addresses.stream()), keepPorts(formerAddresses), tls),
-                    selectListed(closed, formerAddresses));
+                    IntermediateConfiguration.withPreviousCredentials(credentials, toRoutes(addresses), tls),
+                    credentials.order());
         }
         boolean needsAllRoutes = obstacles.stream()
                 .anyMatch(obstacle -> obstacle instanceof RouteWarning.RouteAuthorizationWithSeeds
@@ -227,43 +239,16 @@ public final class IntermediateStages {
         return addresses.distinct().map(Route::to).toList();
     }
 
-    /** A server without credentials cannot open a route to one that requires them, so that one must find it. */
-    private List<RoutePort> keepPorts(Map<ServerName, HostPort> formerAddresses) throws ImpossibleException {
-        var ports = new ArrayList<RoutePort>();
-        for (ServerModel server : cluster.servers()) {
-            HostPort former = formerAddresses.get(server.name());
-            if (former != null && !former.host().equals(server.host())) {
-                throw new ImpossibleException("the hosts of the routes change together with their credentials");
-            }
-            if (former != null) {
-                ports.add(new RoutePort(server.name(), former.port()));
-            }
-        }
-        return ports;
-    }
-
-    /** Returns those of the servers that all the others dial, or else all: they then reach each other through the seeds. */
-    private List<ServerName> selectListed(List<ServerName> servers, Map<ServerName, HostPort> formerAddresses) {
-        Map<ServerName, Set<String>> lists =
-                servers.stream().collect(Collectors.toMap(Function.identity(), this::findListedRoutes));
-        List<ServerName> listed = servers.stream()
-                .filter(server -> {
-                    String address = formerAddresses
-                            .getOrDefault(
-                                    server, cluster.server(server).orElseThrow().routeAddress())
-                            .toString();
-                    return lists.entrySet().stream()
-                            .allMatch(list -> list.getKey().equals(server)
-                                    || list.getValue().contains(address));
-                })
-                .toList();
-        return listed.isEmpty() ? servers : listed;
-    }
-
-    private Set<String> findListedRoutes(ServerName server) {
-        List<String> declared = (previous == null ? cluster : previous.backbone())
-                .routes().stream().map(HostPort::toString).toList();
-        return Set.copyOf(reportedRoutes.apply(server).orElse(declared));
+    private Optional<ConfBlock> findRunningConfiguration(ServerName name) {
+        return loaded.apply(name)
+                .or(() -> Optional.ofNullable(previous)
+                        .map(topology -> comparison
+                                .compiler()
+                                .texts(
+                                        topology.backbone(),
+                                        server -> server.name().equals(name))
+                                .get(name))
+                        .map(text -> SettingChanges.read(text, "")));
     }
 
     /** Returns empty if servers with the declared TLS of the routes can connect to all others. */
@@ -336,24 +321,20 @@ public final class IntermediateStages {
     }
 
     /**
-     * Returns the changes of servers that run an intermediate configuration. They restart for other routes if they read
-     * them from a variable, or if a reload would close those to running servers.
+     * Returns the changes of servers that run an intermediate configuration. They restart for other routes if a reload would
+     * close those to running servers.
      */
     public static List<ServerChange> changesBetween(
             TopologyComparison comparison, ResolvedTopology running, ResolvedTopology next) {
         List<ServerChange> changes = comparison.servers(running, next);
+        if (running.backbone().dialsWithPreviousCredentials()
+                && !next.backbone().dialsWithPreviousCredentials()) {
+            return changes.stream()
+                    .map(change -> change.withSetting(RouteCredentialStages.DROPS_PREVIOUS_PASSWORD))
+                    .toList();
+        }
         List<HostPort> before = running.backbone().routes();
         List<HostPort> after = next.backbone().routes();
-        Optional<String> variable = RouteAuthorization.findRoutesVariable(next.backbone());
-        if (variable.isPresent() && !before.equals(after)) {
-            ClassifiedChange value = ClassifiedChange.ofInstalled(
-                    SettingChange.changed(
-                            SettingChange.nameOfVariable(variable.get()),
-                            Messages.formatCount(before.size(), "route"),
-                            Messages.formatCount(after.size(), "route")),
-                    /* needsRestart= */ true);
-            return changes.stream().map(change -> change.withSetting(value)).toList();
-        }
         boolean dropsRunningServer = next.backbone().servers().stream()
                 .map(ServerModel::routeAddress)
                 .anyMatch(address -> before.contains(address) && !after.contains(address));

@@ -3,7 +3,6 @@ package io.stretchc.change.diff;
 import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.warning.ServerWarning;
 import java.util.List;
 
 /** A change of the routes that would partition the servers. */
@@ -32,7 +31,7 @@ public sealed interface RouteWarning extends Warning {
     }
 
     /** The plan has intermediate configurations. */
-    record StagesNeeded(List<IntermediateStages.Stage> stages, boolean hasTls) implements RouteWarning {
+    record StagesNeeded(List<IntermediateStages.Stage> stages) implements RouteWarning {
         @Override
         public String text() {
             var text = new StringBuilder("The plan changes the servers in " + (stages.size() + 1) + " stages:");
@@ -45,9 +44,6 @@ public sealed interface RouteWarning extends Warning {
                         stage.configuration().describe()));
             }
             text.append(" ").append(stages.size() + 1).append(". the topology as declared.");
-            if (stages.stream().anyMatch(stage -> stage.configuration().opensRoutes())) {
-                text.append(" ").append(new ServerWarning.RoutesOpen(hasTls).text());
-            }
             return text.toString();
         }
     }
@@ -58,8 +54,7 @@ public sealed interface RouteWarning extends Warning {
         public String text() {
             return Messages.joinLines("""
                     The route credentials cannot be changed in one step. The first server with the new credentials
-                    would be partitioned from the others. Apply two separate changes: first remove `authorization`,
-                    then add it with the new credentials.""");
+                    would be partitioned from the others.""");
         }
     }
 

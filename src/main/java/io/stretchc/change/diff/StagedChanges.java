@@ -62,7 +62,11 @@ final class StagedChanges {
                 .map(ChangedKey::key)
                 .collect(Collectors.toCollection(TreeSet::new));
         var warnings = new ArrayList<Warning>();
-        if (keys.removeAll(ROUTE_CREDENTIALS) || changesRoutePasswordValue()) {
+        if (cluster.dialsWithPreviousCredentials()) {
+            // Each server opens its routes itself, to the addresses and with the credentials that the others have.
+            keys.removeAll(ROUTE_CREDENTIALS);
+            keys.remove(ROUTE_ADDRESS);
+        } else if (keys.removeAll(ROUTE_CREDENTIALS) || changesRoutePasswordValue()) {
             warnings.add(new RouteWarning.RouteCredentialsChanged());
         }
         if (keys.remove(ROUTE_CA)) {
@@ -89,15 +93,13 @@ final class StagedChanges {
         return warnings;
     }
 
-    /** On only some hosts, a new value of the variable repairs their copy of it. */
+    /** If one server alone restarts, a new value of the variable repairs its copy. */
     private boolean changesRoutePasswordValue() {
-        long affected = servers.stream().filter(this::changesPasswordVariable).count();
-        long open = changesOf(AUTHORIZATION)
-                .filter(change -> change.how() == How.ADDED)
-                .count();
-        return affected > 0
-                && affected + open == cluster.servers().size()
-                && cluster.servers().size() > 1
+        return servers.stream().anyMatch(this::changesPasswordVariable)
+                && servers.stream()
+                                .filter(change -> change.effect() == Effect.RESTART)
+                                .count()
+                        > 1
                 && effects.is(STAGED, ROUTE_PASSWORD, How.CHANGED);
     }
 
@@ -111,12 +113,16 @@ final class StagedChanges {
 
     /** Adds how two configurations differ in what both ends of a route must share, unless the change has that already. */
     static ServerChange addRouteSecurity(ServerChange change, ConfBlock before, ConfBlock after) {
-        Set<String> known = change.settings().stream()
+        ServerChange marked = RouteCredentialStages.correct(change, before, after);
+        if (marked.effect() != Effect.RESTART) {
+            return marked;
+        }
+        Set<String> known = marked.settings().stream()
                 .flatMap(setting -> setting.keys().stream())
                 .map(ChangedKey::key)
                 .collect(Collectors.toSet());
         var verdict = ReloadTable.Verdict.restart("the server has loaded another file");
-        return change.withSettings(new ChangedKeys(ConfNormalizer.normalize(before), ConfNormalizer.normalize(after))
+        return marked.withSettings(new ChangedKeys(ConfNormalizer.normalize(before), ConfNormalizer.normalize(after))
                 .within("cluster").stream()
                         .filter(key -> Set.of(AUTHORIZATION, ROUTE_TLS).contains(key.key())
                                 || (key.how() == How.CHANGED
@@ -184,8 +190,12 @@ final class StagedChanges {
 
     private boolean switchesRouteAuthorizationWithSeeds() {
         return cluster.routes().size() < cluster.servers().size()
-                && changesOf(AUTHORIZATION)
-                        .anyMatch(change -> effects.is(STAGED, "cluster.authorization[with_seeds]", change.how()));
+                && (changesOf(AUTHORIZATION)
+                                .anyMatch(
+                                        change -> effects.is(STAGED, "cluster.authorization[with_seeds]", change.how()))
+                        || servers.stream()
+                                .anyMatch(change ->
+                                        change.settings().contains(RouteCredentialStages.DROPS_PREVIOUS_PASSWORD)));
     }
 
     /**

@@ -119,10 +119,31 @@ public record ClusterModel(
 
     /** Returns the addresses that a server lists as routes: those of its own cluster. */
     public List<HostPort> routesOf(ServerModel server) {
+        List<HostPort> routes = memberOf(server).map(MemberCluster::routes).orElse(List.of());
+        PreviousRouteCredentials previous =
+                memberOf(server).map(MemberCluster::previousCredentials).orElse(null);
+        if (previous == null) {
+            return routes;
+        }
+        var addresses = new ArrayList<>(routes);
+        for (ServerModel peer : servers) {
+            previous.findAddress(server.name(), peer.name())
+                    .filter(former -> routes.contains(peer.routeAddress()))
+                    .ifPresent(former -> addresses.set(routes.indexOf(peer.routeAddress()), former));
+        }
+        return addresses;
+    }
+
+    /** Returns whether this is an intermediate configuration with {@link PreviousRouteCredentials}. */
+    public boolean dialsWithPreviousCredentials() {
+        return memberClusters.stream().anyMatch(member -> member.previousCredentials() != null);
+    }
+
+    /** Returns the cluster whose routes a server lists. */
+    public Optional<MemberCluster> memberOf(ServerModel server) {
         return memberClusters.stream()
                 .filter(member -> !isSuperCluster() || member.name().equals(server.cluster()))
-                .flatMap(member -> member.routes().stream())
-                .toList();
+                .findFirst();
     }
 
     /**

@@ -3,8 +3,6 @@ package io.stretchc.compiler.resolve;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountSpec;
-import io.stretchc.language.topology.Ports;
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
@@ -12,26 +10,21 @@ import io.stretchc.platform.json.Stored;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How the configurations of one stage differ from the topology, so that servers can reach it one at a time. It has no secret.
  *
- * @param opensRoutes whether the routes have no authorization
+ * @param previousCredentials null if servers dial each other with the declared credentials
  * @param routes the addresses that each server lists as routes; empty for the declared ones
- * @param routePorts the route ports that servers keep
  * @param routeTls null for the declared TLS of the routes
  * @param newAccounts the accounts that neither import nor are imported from yet
  */
 public record IntermediateConfiguration(
-        @JsonProperty("open_routes") @Stored(optional = true)
-        boolean opensRoutes,
+        @JsonProperty("previous_route_credentials") @Stored(optional = true) @Nullable
+        PreviousRouteCredentials previousCredentials,
 
         @JsonProperty("routes") @Stored(optional = true) List<Route> routes,
-
-        @JsonProperty("route_ports") @Stored(optional = true)
-        List<RoutePort> routePorts,
 
         @JsonProperty("route_tls") @Stored(optional = true) @Nullable
         RouteTls routeTls,
@@ -43,20 +36,20 @@ public record IntermediateConfiguration(
 
     private static final String CLUSTER = "cluster";
 
-    /** Returns the configuration in which routes have no authorization. */
-    public static IntermediateConfiguration withOpenRoutes(
-            List<Route> routes, List<RoutePort> ports, @Nullable RouteTls tls) {
-        return new IntermediateConfiguration(/* opensRoutes= */ true, routes, ports, tls, List.of());
+    /** Returns the configuration in which servers require the declared credentials, and dial some with others. */
+    public static IntermediateConfiguration withPreviousCredentials(
+            PreviousRouteCredentials previous, List<Route> routes, @Nullable RouteTls tls) {
+        return new IntermediateConfiguration(previous, routes, tls, List.of());
     }
 
-    /** Returns the configuration in which routes have their declared authorization and ports. */
+    /** Returns the configuration in which routes have their declared credentials. */
     public static IntermediateConfiguration withRoutes(List<Route> routes, @Nullable RouteTls tls) {
-        return new IntermediateConfiguration(/* opensRoutes= */ false, routes, List.of(), tls, List.of());
+        return new IntermediateConfiguration(null, routes, tls, List.of());
     }
 
     /** Returns the configuration in which new accounts are not connected to any other. */
     public static IntermediateConfiguration withoutImportsOf(List<String> accounts) {
-        return new IntermediateConfiguration(/* opensRoutes= */ false, List.of(), List.of(), null, accounts);
+        return new IntermediateConfiguration(null, List.of(), null, accounts);
     }
 
     /** An address in the list of routes. */
@@ -67,11 +60,6 @@ public record IntermediateConfiguration(
             return new Route(address.host(), address.port());
         }
     }
-
-    /** The port on which a server accepts routes. */
-    public record RoutePort(
-            @JsonProperty("server") ServerName server,
-            @JsonProperty("port") int port) {}
 
     /** Whether the routes use TLS, and with which files. */
     public record RouteTls(
@@ -124,22 +112,11 @@ public record IntermediateConfiguration(
     /** Returns the topology that servers have during the stage. Applying this again changes nothing. */
     public ResolvedTopology applyTo(ResolvedTopology topology) {
         ClusterModel cluster = topology.backbone();
-        List<HostPort> addresses = routes.stream()
-                .map(route -> new HostPort(route.host(), route.port()))
-                .toList();
-        ClusterModel changed = cluster.withServers(
-                        cluster.servers().stream()
-                                .map(this::withRoutePort)
-                                .map(this::withAuthorization)
-                                .toList(),
-                        cluster.standbys().stream().map(this::withAuthorization).toList())
-                .withRoutes(
-                        cluster.memberClusters().stream()
-                                .map(member -> routes.isEmpty()
-                                        ? member
-                                        : new MemberCluster(member.name(), addresses, member.gateways()))
-                                .toList(),
-                        routeTls == null ? cluster.tls() : routeTls.applyTo(cluster.tls()));
+        ClusterModel changed = cluster.withRoutes(
+                cluster.memberClusters().stream()
+                        .map(member -> withRoutes(member, cluster))
+                        .toList(),
+                routeTls == null ? cluster.tls() : routeTls.applyTo(cluster.tls()));
         Access access = cluster.access();
         return new ResolvedTopology(
                 topology.source(),
@@ -158,29 +135,29 @@ public record IntermediateConfiguration(
                 .toList());
     }
 
-    private ServerModel withRoutePort(ServerModel server) {
-        return routePorts.stream()
-                .filter(kept -> kept.server().equals(server.name()))
-                .findFirst()
-                .map(kept -> new Ports(Map.of(CLUSTER, kept.port())).inheritFrom(server.ports()))
-                .map(ports -> server.with(ports, server.extra()))
-                .orElse(server);
+    private MemberCluster withRoutes(MemberCluster member, ClusterModel cluster) {
+        if (routes.isEmpty()) {
+            return member;
+        }
+        String variable =
+                RouteAuthorization.findRoutesVariable(cluster).isEmpty() ? null : RouteVariables.TO_ALL_ADDRESSES;
+        return new MemberCluster(
+                member.name(),
+                routes.stream()
+                        .map(route -> new HostPort(route.host(), route.port()))
+                        .toList(),
+                member.gateways(),
+                previousCredentials == null ? variable : RouteVariables.WITH_PREVIOUS_PASSWORD,
+                previousCredentials);
     }
 
-    private ServerModel withAuthorization(ServerModel server) {
-        return opensRoutes ? server.with(server.ports(), RouteAuthorization.removeFrom(server.extra())) : server;
-    }
-
-    /** Returns a phrase for the differences from the topology, such as "without route authorization". */
+    /** Returns a phrase for the differences from the topology, such as "without route TLS". */
     public String describe() {
         var parts = new ArrayList<String>();
-        if (opensRoutes) {
-            parts.add("without route authorization");
+        if (previousCredentials != null) {
+            parts.add("with the previous route credentials for outgoing routes");
         } else if (!routes.isEmpty()) {
             parts.add("with routes to all addresses");
-        }
-        if (!routePorts.isEmpty()) {
-            parts.add("with the previous route ports");
         }
         if (routeTls != null) {
             parts.add(routeTls.describe());

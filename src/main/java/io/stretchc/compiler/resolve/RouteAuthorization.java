@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * (2.9 to 2.15). A configuration cannot use a variable inside a URL, so the complete list of URLs is one variable.
  */
 public final class RouteAuthorization {
-    private static final List<String> CREDENTIALS =
-            List.of("user", "username", "password", "pass", "include", "timeout");
-
     private RouteAuthorization() {}
 
     /**
@@ -48,17 +45,6 @@ public final class RouteAuthorization {
         }
         var authorization = Setting.Block.of(block, Setting.Block.of("authorization", new Setting.Block(entries)));
         return defaults.withExtra(authorization.mergeOver(defaults.extra()));
-    }
-
-    /** Returns the extra settings of a server without the credentials of its routes. Their permissions stay. */
-    static Setting.Block removeFrom(Setting.Block extra) {
-        Setting.Block cluster = extra.block("cluster");
-        Setting.Block rest = cluster.block("authorization").without(CREDENTIALS);
-        Setting.Block open = cluster.without(List.of("authorization"));
-        if (!rest.entries().isEmpty()) {
-            open = Setting.Block.of("authorization", rest).mergeOver(open);
-        }
-        return Setting.Block.of("cluster", open).mergeOver(extra.without(List.of("cluster")));
     }
 
     /** Returns the {@code authorization} block of the routes, or null if there is none. */

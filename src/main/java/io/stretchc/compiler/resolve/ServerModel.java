@@ -119,28 +119,6 @@ public record ServerModel(
         return new HostPort(host, ports.cluster());
     }
 
-    ServerModel with(Ports otherPorts, Setting.Block otherExtra) {
-        return new ServerModel(
-                name,
-                role,
-                cluster,
-                site,
-                declaredSite,
-                host,
-                listen,
-                advertise,
-                otherPorts,
-                storeDir,
-                monitoring,
-                limits,
-                votes,
-                syncInterval,
-                tags,
-                otherExtra,
-                path,
-                hasSchemaErrors);
-    }
-
     ServerModel withRoleAndSite(Role newRole, @Nullable SiteName newSite) {
         return new ServerModel(
                 name,

@@ -203,7 +203,8 @@ final class KubernetesDriver implements ServerRuntime {
         Optional<String> kept = before.previousFile(server.pod())
                 .filter(text -> store == Store.KEPT && server.findEntry(before).isPresent());
         KubernetesSite.Objects objects = server.site().read();
-        String configuration = kept.isPresent() ? objects.urls().addTo(kept.get()) : server.configuration(objects);
+        String configuration =
+                kept.isPresent() ? objects.urls().addTo(kept.get(), server.location()) : server.configuration(objects);
         server.site().update(secret -> {
             secret.setFile(server.pod(), configuration);
             secret.setEntry(server.pod(), Entry.of(server.location(), Status.STARTED, epoch));

@@ -12,6 +12,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.driver.CompiledServer;
@@ -290,7 +291,8 @@ public final class KubernetesHosts implements Hosts {
                     changes.add(new InstalledChange(location.server(), change, /* needsRestart= */ true));
                 }
                 String file = site.objects().secret().file(server.pod()).orElse("");
-                for (String variable : site.objects().urls().findOutdated(file)) {
+                findNewRoutePassword(server, file, site.objects()).ifPresent(changes::add);
+                for (String variable : site.objects().urls().findOutdated(file, location)) {
                     SettingChange change =
                             SettingChange.changed(SettingChange.nameOfVariable(variable), "(in the pod)", "(derived)");
                     changes.add(new InstalledChange(location.server(), change, /* needsRestart= */ true));
@@ -298,6 +300,40 @@ public final class KubernetesHosts implements Hosts {
             }
         }
         return changes;
+    }
+
+    /** A container keeps the variables that it has started with. It is asked unless its routes show the present password. */
+    private Optional<InstalledChange> findNewRoutePassword(
+            ServerPod server, String file, KubernetesSite.Objects objects) throws HostException {
+        String variable = RouteAuthorization.findPasswordVariable(
+                        server.compiled().model())
+                .orElse(null);
+        if (variable == null
+                || objects.urls().hasDerived(file, RouteAuthorization.nameRoutesVariable(variable))
+                || file.lines().noneMatch(line -> line.endsWith("$" + variable))
+                || objects.pod(server.workload())
+                        .filter(pod -> pod.template().variables().contains(variable))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        Optional<String> declared = objects.urls().findInSecret(variable).map(String::strip);
+        String running = declared.isEmpty() ? "" : server.shell().readVariable(variable);
+        if (running.isEmpty() || declared.equals(Optional.of(running))) {
+            return Optional.empty(); // Without a value in its environment, the server has it from an included file.
+        }
+        SettingChange change =
+                SettingChange.changed(SettingChange.nameOfVariable(variable), "(in the pod)", "(in the Secret)");
+        return Optional.of(new InstalledChange(server.location().server(), change, /* needsRestart= */ true));
+    }
+
+    @Override
+    public Optional<String> findRunningValue(ServerName server, String variable) {
+        try {
+            return Optional.of(ServerPod.runningAs(server, this).shell().readVariable(variable))
+                    .filter(value -> !value.isEmpty());
+        } catch (HostException e) {
+            return Optional.empty(); // The operator is then asked for it.
+        }
     }
 
     /** A template with another image is left to an upgrade, which restarts the servers in another order. */

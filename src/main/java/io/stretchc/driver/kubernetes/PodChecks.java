@@ -2,7 +2,9 @@ package io.stretchc.driver.kubernetes;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
@@ -256,6 +258,15 @@ final class PodChecks {
             throw new ProblemException(
                     Kind.VARIABLE, """
                     The configuration needs %s. Add [it|them] to the Secret `%s` of site `%s`.""", missing, site.layout().variablesSecret(), site.name());
+        }
+        Optional<PeerUrls> outdated = Optional.ofNullable(RouteAuthorization.routesVariable(compiled.model()))
+                .flatMap(name -> PeerUrls.find(hosts.cluster(), compiled.model(), name))
+                .filter(urls -> plan.topology().endsIntermediates() && urls.isSetWithOtherCredentials(variables::get));
+        if (outdated.isPresent()) {
+            throw new ProblemException(
+                    Kind.VARIABLE, """
+                    The server could not join: `%s` in the Secret `%s` has other route credentials than the servers will \
+                    require. Update or remove it.""", outdated.get().variable(), site.layout().variablesSecret());
         }
         Map<String, String> files = site.readSecret(site.layout().filesSecret());
         test(server, server.configuration(objects), variables, files);

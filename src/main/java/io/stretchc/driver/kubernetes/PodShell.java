@@ -162,6 +162,11 @@ record PodShell(Kubectl kubectl, String pod) {
         return run("nats-server --version", TIMEOUT);
     }
 
+    /** Returns the value that a variable had when the container started; empty if it had none. */
+    String readVariable(String name) throws HostException {
+        return run("printenv " + ShellWord.quote(name) + " || true", TIMEOUT).strip();
+    }
+
     String read(String file) throws HostException {
         return run("cat " + ShellWord.quote(file), TIMEOUT);
     }

@@ -92,7 +92,7 @@ record ServerPod(KubernetesSite site, ServerLocation location) {
 
     String configurationWith(List<String> tags, KubernetesSite.Objects objects) throws HostException {
         CompiledServer server = compiled();
-        String own = objects.urls().addTo(server.configurationWith(tags));
+        String own = objects.urls().addTo(server.configurationWith(tags), location);
         String flat = PodLayout.flatten(
                 findStorageLimit(objects)
                         .map(bytes -> ClaimLimit.addTo(own, bytes))

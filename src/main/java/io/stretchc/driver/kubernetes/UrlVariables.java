@@ -1,12 +1,15 @@
 package io.stretchc.driver.kubernetes;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.LinkCredentials;
+import io.stretchc.compiler.resolve.RouteVariables;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.LinkVariables;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -27,7 +30,11 @@ final class UrlVariables {
     private final List<CompiledServer> servers;
     private final List<PeerUrls> peers;
     private final Map<String, String> passwords;
+    private final Map<String, String> secret = new TreeMap<>();
     private final Map<String, String> urlsByVariable;
+
+    /** The routes of an intermediate configuration, which differ from server to server. */
+    private final Map<String, String> intermediateUrlsByInstance = new TreeMap<>();
 
     /** Derives the URLs of the link from the password among these variables. Without it, there are none. */
     UrlVariables(ClusterModel cluster, List<CompiledServer> servers, Map<String, String> variables) {
@@ -36,12 +43,14 @@ final class UrlVariables {
         this.peers = servers.stream()
                 .filter(server -> !server.definesVariables())
                 .flatMap(server -> PeerUrls.of(cluster, server.model()).stream())
+                .filter(urls -> !RouteVariables.isIntermediate(urls.variable()))
                 .distinct()
                 .toList();
         this.passwords = new TreeMap<>(variables);
         passwords
                 .keySet()
-                .retainAll(links().map(link -> link.password().variable()).toList());
+                .retainAll(Stream.concat(links().map(link -> link.password().variable()), previousPasswordVariables())
+                        .toList());
         this.urlsByVariable = LinkVariables.derive(cluster, passwords);
     }
 
@@ -49,14 +58,29 @@ final class UrlVariables {
         return cluster.remotes().stream().flatMap(remote -> Stream.ofNullable(remote.link()));
     }
 
+    private Stream<String> previousPasswordVariables() {
+        return cluster.memberClusters().stream()
+                .flatMap(member -> Stream.ofNullable(member.previousCredentials()))
+                .flatMap(previous -> Stream.of(previous.variableOfDriver(), previous.passwordVariable()));
+    }
+
+    private Optional<PeerUrls> findIntermediate(CompiledServer server) {
+        return PeerUrls.of(cluster, server.model()).stream()
+                .filter(urls -> RouteVariables.isIntermediate(urls.variable()))
+                .findFirst();
+    }
+
     /** Returns whether any server reads URLs from a variable. */
     boolean areNeeded() {
-        return links().findAny().isPresent() || !peers.isEmpty();
+        return links().findAny().isPresent()
+                || !peers.isEmpty()
+                || servers.stream().anyMatch(server -> findIntermediate(server).isPresent());
     }
 
     /** Returns whether a pod need not have this variable. */
     boolean hasVariable(String name) {
         return urlsByVariable.containsKey(name)
+                || (RouteVariables.isIntermediate(name) && !intermediateUrlsByInstance.isEmpty())
                 || links().anyMatch(link -> link.urlsVariable().equals(name));
     }
 
@@ -64,28 +88,38 @@ final class UrlVariables {
      * Returns the URLs with the passwords of the Secret of variables, as far as it has them. Routes and gateways are derived
      * only where the pods cannot have the variable itself: the value of a running release stays in use.
      */
-    UrlVariables withSecret(Map<String, String> secret, List<PodTemplate> releases) {
+    UrlVariables withSecret(Map<String, String> content, List<PodTemplate> releases) {
         var merged = new TreeMap<>(passwords);
-        merged.putAll(secret);
+        merged.putAll(content);
         var result = new UrlVariables(cluster, servers, merged);
+        result.secret.putAll(content);
         for (PeerUrls urls : peers) {
-            if (!secret.containsKey(urls.variable())
+            if (!content.containsKey(urls.variable())
                     && releases.stream().noneMatch(release -> release.mayDefine(urls.variable()))) {
-                urls.findValue(secret::get)
+                urls.findValue(content::get)
                         .ifPresent(value -> result.urlsByVariable.putIfAbsent(urls.variable(), value));
             }
+        }
+        for (CompiledServer server : servers) {
+            findIntermediate(server)
+                    .flatMap(urls -> urls.findValue(name ->
+                            urls.passwordVariable().equals(Optional.of(name)) ? content.get(name) : merged.get(name)))
+                    .ifPresent(value -> result.intermediateUrlsByInstance.put(
+                            server.location().instance(), value));
         }
         return result;
     }
 
     /** Writes the URLs into a compiled or installed configuration. Those that are no longer declared stay. */
-    String addTo(String configuration) {
-        return LINE.matcher(configuration).replaceAll(line -> Matcher.quoteReplacement(withUrls(line)));
+    String addTo(String configuration, ServerLocation server) {
+        return LINE.matcher(configuration).replaceAll(line -> Matcher.quoteReplacement(withUrls(line, server)));
     }
 
-    private String withUrls(MatchResult line) {
+    private String withUrls(MatchResult line, ServerLocation server) {
         String variable = line.group(2);
-        String urls = urlsByVariable.get(variable);
+        String urls = RouteVariables.isIntermediate(variable)
+                ? intermediateUrlsByInstance.get(server.instance())
+                : urlsByVariable.get(variable);
         if (urls != null) {
             return line.group(1) + urls + " # $" + variable;
         }
@@ -94,12 +128,24 @@ final class UrlVariables {
     }
 
     /** Returns the variables for which an installed configuration has other URLs. */
-    List<String> findOutdated(String configuration) {
+    List<String> findOutdated(String configuration, ServerLocation server) {
         return LINE.matcher(configuration)
                 .results()
-                .filter(line -> !withUrls(line).equals(line.group()))
+                .filter(line -> !RouteVariables.isIntermediate(line.group(2)))
+                .filter(line -> !withUrls(line, server).equals(line.group()))
                 .map(line -> line.group(2))
                 .toList();
+    }
+
+    /** Returns whether an installed configuration has the derived URLs of a variable, and so was written with its password. */
+    boolean hasDerived(String configuration, String variable) {
+        return urlsByVariable.containsKey(variable)
+                && configuration.contains(urlsByVariable.get(variable) + " # $" + variable);
+    }
+
+    /** Returns the value of a variable in the Secret of variables; empty if that has none. */
+    Optional<String> findInSecret(String variable) {
+        return Optional.ofNullable(secret.get(variable));
     }
 
     /** Returns an installed configuration as it was compiled, without the password. */

@@ -2,6 +2,7 @@ package io.stretchc.driver.ssh;
 
 import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.resolve.GatewayUrls;
+import io.stretchc.compiler.resolve.RouteVariables;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.platform.hash.Sha256;
 import java.util.List;
@@ -37,6 +38,7 @@ record DerivedUrls(SshHosts hosts, CompiledServer server) {
 
     private Optional<PeerUrls> findDerived(String variable) {
         boolean isSet = readVariable(variable) != null
+                && !RouteVariables.isIntermediate(variable)
                 && !PeerUrls.findAmbiguousVariables(hosts.cluster()).contains(variable);
         return isSet ? Optional.empty() : PeerUrls.find(hosts.cluster(), server.model(), variable);
     }
@@ -44,6 +46,7 @@ record DerivedUrls(SshHosts hosts, CompiledServer server) {
     /** The operator of a single cluster may have chosen other addresses than the compiled ones. */
     private boolean isInstalled(PeerUrls urls, ServerInspection installed) {
         return installed.variableDigests().containsKey(urls.variable())
+                && !RouteVariables.isIntermediate(urls.variable())
                 && !isPasswordReplaced(urls, installed)
                 && (!hosts.cluster().isSuperCluster() || hasSamePeers(urls, installed));
     }

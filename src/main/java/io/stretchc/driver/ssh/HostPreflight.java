@@ -1,6 +1,7 @@
 package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.resolve.RouteVariables;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
@@ -236,7 +237,9 @@ public final class HostPreflight {
                 hosts, server, host, target.action().configuredTags().orElseThrow());
         var problems = new ArrayList<>(checkPorts(host, server, onHost));
         for (SecretTransfer transfer : revision.transfers()) {
-            if (transfer.replaces() && !transfer.isShownBy(plan, server.model().name(), host)) {
+            if (transfer.replaces()
+                    && !RouteVariables.isIntermediate(transfer.name())
+                    && !transfer.isShownBy(plan, server.model().name(), host)) {
                 problems.add(HostProblem.of(host.host(), Kind.UNPLANNED_CHANGE, """
                         `%s` differs on this machine, and the plan does not list that change. Create the plan with the \
                         same secrets as `apply` has.""", transfer.name()));

@@ -2,6 +2,7 @@ package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.compiler.resolve.RouteVariables;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.ssh.SurvivorCredentials.Survivor;
 import java.util.List;
@@ -34,6 +35,7 @@ record InheritedSecret(SecretTransfer.Kind kind, String name, ServerLocation sou
             SshHosts hosts, CompiledServer heir, List<Survivor> running, String name) {
         boolean hasRoutes = name.equals(RouteAuthorization.routesVariable(heir.model()));
         return running.stream()
+                .filter(other -> !RouteVariables.isIntermediate(name))
                 .filter(other -> !hasRoutes
                         || !hosts.cluster().isSuperCluster()
                         || other.server().model().cluster().equals(heir.model().cluster()))

@@ -4,6 +4,7 @@ import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.RouteVariables;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts.ConfigurationSource;
@@ -70,6 +71,7 @@ record InstalledConfigurations(SshHosts hosts) {
         for (CompiledServer server : findRunningServers()) {
             HostReport host = hosts.report(server.host());
             SecretTransfer.findAll(hosts, server, host).stream()
+                    .filter(transfer -> !RouteVariables.isIntermediate(transfer.name()))
                     .filter(transfer -> transfer.replaces() || transfer.hasCertificates())
                     .forEach(transfer -> changes.add(new InstalledChange(
                             server.model().name(), transfer.describe(host), transfer.needsRestart())));
@@ -90,6 +92,18 @@ record InstalledConfigurations(SshHosts hosts) {
             }
         }
         return List.copyOf(values);
+    }
+
+    Optional<String> findValue(ServerName name, String variable) {
+        CompiledServer server = findRunningServers().stream()
+                .filter(running -> running.model().name().equals(name))
+                .findFirst()
+                .orElse(null);
+        try {
+            return server == null ? Optional.empty() : readValue(server, hosts.report(server.host()), variable);
+        } catch (HostException e) {
+            return Optional.empty(); // The operator is then asked for it.
+        }
     }
 
     private Optional<String> readValue(CompiledServer server, HostReport host, String variable) throws HostException {

@@ -3,6 +3,7 @@ package io.stretchc.driver.ssh;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.compiler.compile.ConfText;
 import io.stretchc.compiler.files.FileChange;
+import io.stretchc.compiler.resolve.RouteVariables;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.ssh.SecretTransfer.Policy;
@@ -148,6 +149,9 @@ record Revision(
                         HostLayout.resolve(file.name()),
                         file.secret().base64()));
         addContentTo(script, configuration, server.accounts());
+        RouteVariables.findUnread(hosts.cluster(), server.model()).stream()
+                .filter(host.server(server.location()).variableDigests()::containsKey)
+                .forEach(variable -> script.call("unstage_variable", variable));
         script.call("test_stage").call("commit_revision");
     }
 

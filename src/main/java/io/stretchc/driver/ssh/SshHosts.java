@@ -386,6 +386,11 @@ public final class SshHosts implements Hosts {
     }
 
     @Override
+    public Optional<String> findRunningValue(ServerName server, String variable) {
+        return new InstalledConfigurations(this).findValue(server, variable);
+    }
+
+    @Override
     public List<ServerLocation> findUnprepared(ServerVersion version) throws HostException {
         return new InstalledConfigurations(this).findOutdated(version);
     }

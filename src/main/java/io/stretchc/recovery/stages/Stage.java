@@ -3,7 +3,6 @@ package io.stretchc.recovery.stages;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
-import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.plan.Plan;
@@ -156,13 +155,6 @@ public record Stage(
     public boolean isIrreversible() {
         return plan == null
                 ? kind == Kind.PROMOTE || kind == Kind.DEMOTE || kind == Kind.REPLACE_STREAM
-                : plan.needsApprovalById() || opensRoutes();
-    }
-
-    /** Returns whether any server can join during the stage. What it has then read or written cannot be undone. */
-    public boolean opensRoutes() {
-        IntermediateConfiguration intermediate =
-                plan == null ? null : plan.topology().intermediate();
-        return intermediate != null && intermediate.opensRoutes();
+                : plan.needsApprovalById();
     }
 }

@@ -83,9 +83,6 @@ public record StagedPlanView(
         if (!stage.isIrreversible()) {
             return "";
         }
-        if (stage.opensRoutes()) {
-            return " [routes require no password]";
-        }
         return plan == null || !plan.irreversible().isEmpty() ? " [irreversible]" : " [data at risk]";
     }
 

@@ -80,6 +80,11 @@ stage_variable() {
     write_file "$stage/environment" 600 0 "$lines"
 }
 
+unstage_variable() {
+    lines=$({ grep -v "^$1=" "$stage/environment" || true; } | base64)
+    write_file "$stage/environment" 600 0 "$lines"
+}
+
 # Takes a variable from the environment of the running process, quoted as for systemd.
 stage_variable_of_process() {
     line=$(tr '\0' '\n' <"/proc/$(unit_property MainPID)/environ" | grep "^$1=" | sed 's/["\\$`]/\\&/g; s/=/="/; s/$/"/')

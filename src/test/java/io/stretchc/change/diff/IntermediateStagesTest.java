@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A review shows the stages of a change, and fails it where no plan has them. */
 final class IntermediateStagesTest {
@@ -29,25 +30,22 @@ final class IntermediateStagesTest {
     private static final String NEW = OLD.replace("env: OLD", "env: NEW");
 
     @Test
-    void seedsOpenFirstAndEveryOtherChangeWaits() {
+    void credentialsChangeFirstAndTlsWaits() {
         String seeds = "mode: seeds, seeds_per_site: 1";
         String after = NEW.replace("mode: full_mesh", seeds).replace("cluster: 600", "cluster: 700")
                 + "tls: { cluster: { cert_file: s.crt, key_file: s.key, ca_file: ca.crt } }\n";
 
         assertThat(review(OLD.replace("mode: full_mesh", seeds), after))
                 .containsSubsequence(
-                        "5 stages",
-                        "1. 1 server without route authorization and with the previous route ports and without route TLS",
-                        "2. 2 servers without route authorization",
-                        "3. 3 servers with routes to all addresses and without route TLS",
-                        "4. 3 servers without route TLS",
-                        "Anyone who reaches a route port")
+                        "4 stages",
+                        "1. 3 servers with the previous route credentials for outgoing routes and without route TLS",
+                        "2. 3 servers with routes to all addresses and without route TLS",
+                        "3. 3 servers without route TLS")
                 .doesNotContain("will refuse");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kind: process | kind: ssh        | its driver installs only the declared configurations
             2.15.4        | 2.15.5           | the nats-server version changes too
             name: n3      | name: n4         | servers also join or leave
             """)
@@ -55,13 +53,14 @@ final class IntermediateStagesTest {
         assertThat(review(OLD, NEW.replace(before, after))).contains("will refuse", cause);
     }
 
-    @Test
-    void onlyTheProcessDriverChangesTheVariableWithTheRoutes() {
-        String manual = OLD.replace("kind: process", "kind: manual");
+    @ParameterizedTest
+    @ValueSource(strings = {"process", "manual", "ssh"})
+    void everyDriverHasStagesForNewAddressesAndCredentials(String driver) {
+        String before = OLD.replace("kind: process", "kind: " + driver);
 
-        assertThat(review(OLD, OLD.replace("cluster: 600", "cluster: 700"))).contains("2 stages");
-        assertThat(review(manual, manual.replace("cluster: 600", "cluster: 700")))
-                .contains("will refuse", "cannot change the variable `OLD_ROUTES`");
+        assertThat(review(before, before.replace("cluster: 600", "cluster: 700")))
+                .contains("2 stages");
+        assertThat(review(before, before.replace("env: OLD", "env: NEW"))).contains("2 stages");
     }
 
     @Test

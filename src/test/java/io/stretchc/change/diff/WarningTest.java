@@ -85,10 +85,9 @@ class WarningTest {
                 new RouteWarning.RouteCredentialsChanged(),
                 RefusedChange.of(new RouteWarning.RouteCredentialsChanged()),
                 new RouteWarning.StagesImpossible(new RouteWarning.RouteTlsSwitched(), "only plain `plan` has them"),
-                new RouteWarning.StagesNeeded(
-                        List.of(new IntermediateStages.Stage(
-                                IntermediateConfiguration.withOpenRoutes(List.of(), List.of(), null), servers)),
-                        /* hasTls= */ false),
+                new RouteWarning.StagesNeeded(List.of(new IntermediateStages.Stage(
+                        IntermediateConfiguration.withRoutes(List.of(), IntermediateConfiguration.RouteTls.OFF),
+                        servers))),
                 new RouteWarning.RouteAuthorizationWithSeeds(),
                 new RouteWarning.RouteCertificatesChanged(),
                 new RouteWarning.RouteTlsSwitched(),

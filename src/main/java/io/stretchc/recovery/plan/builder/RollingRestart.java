@@ -53,7 +53,21 @@ public final class RollingRestart {
      */
     public void restartWithLeaderLast(
             Collection<ServerName> servers, String idSuffix, String reason, RestartStep restartStep) {
-        List<ServerName> order = sort(servers);
+        restartInOrderWithLeaderLast(sort(servers), idSuffix, reason, restartStep);
+    }
+
+    /** Restarts servers whose configurations work only in this order. */
+    public void restartInFixedOrder(List<ServerName> order, RestartStep restartStep) {
+        if (expectedLeader != null && order.contains(expectedLeader)) {
+            restartInOrderWithLeaderLast(
+                    order, "", "The order of the restarts is fixed, and the meta leader comes last.", restartStep);
+        } else {
+            restartInOrder(order, "", restartStep);
+        }
+    }
+
+    private void restartInOrderWithLeaderLast(
+            List<ServerName> order, String idSuffix, String reason, RestartStep restartStep) {
         List<ServerName> membersInOrder =
                 order.stream().filter(this::hasJetStream).toList();
         if (!membersInOrder.isEmpty()) {

@@ -3,8 +3,8 @@ package io.stretchc.recovery.plan.converge;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.ServerName;
@@ -509,7 +509,15 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         members.addAll(ServerModel.names(Lists.without(joiningMembers, findServersOfNewClusters())));
         var order = new RollingRestart(context, steps, members);
         Runnable addRestarts = () -> {
-            order.restart(change.restart(), this::configureServer);
+            Optional.ofNullable(context.input().source().intermediate())
+                    .map(IntermediateConfiguration::previousCredentials)
+                    .ifPresentOrElse(
+                            previous -> order.restartInFixedOrder(
+                                    previous.order().stream()
+                                            .filter(change.restart()::contains)
+                                            .toList(),
+                                    this::configureServer),
+                            () -> order.restart(change.restart(), this::configureServer));
             reboots.addSteps(order, steps.servers());
         };
         if (reboots.hasSharedHost()) {
@@ -713,10 +721,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             findings.warn(new ServerWarning.RemovedServersMustStayDown(leavingMembers));
         }
         warnAboutNewPasswords();
-        if (change.settings().contains("cluster.routes")) {
-            RouteAuthorization.findRoutesVariableToUpdate(context.input().topology())
-                    .ifPresent(variable -> findings.warn(new ServerWarning.RoutesVariableChanges(variable)));
-        }
+        RouteVariableWarnings.find(context.input(), change).ifPresent(findings::warn);
     }
 
     private void warnAboutNewPasswords() {

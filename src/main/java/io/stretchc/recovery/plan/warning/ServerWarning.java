@@ -7,6 +7,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** What the operator must do, or must not do, with servers and their configurations. */
@@ -24,15 +25,16 @@ public sealed interface ServerWarning extends PlanWarning {
         }
     }
 
-    /** An intermediate configuration has no route authorization. */
-    record RoutesOpen(boolean hasTls) implements ServerWarning {
+    /** The driver cannot give servers the variable with the routes of an intermediate configuration. */
+    record IntermediateRoutesNeeded(String variable, Map<ServerName, String> templates) implements ServerWarning {
         @Override
         public String text() {
-            return "Until the last server has the new credentials, routes require no password. "
-                    + (hasTls
-                            ? "Any server with a certificate that the routes trust can join the cluster meanwhile."
-                            : "Anyone who reaches a route port can join the cluster meanwhile, and read and write the"
-                                    + " messages of all accounts. Restrict these ports to the servers first.");
+            String values = templates.entrySet().stream()
+                    .map(entry -> Messages.format("for `%s`, `%s`", entry.getKey(), entry.getValue()))
+                    .collect(Collectors.joining("; "));
+            return Messages.format("""
+                In this stage, servers read their routes from the environment variable `%s`. Before you apply the plan,
+                give it to each server, with the credentials filled in: %s.""", variable, values);
         }
     }
 
