@@ -198,6 +198,10 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
         return look(observer -> withNeededConfigurations(observer).withReplicaComparison());
     }
 
+    ClusterSnapshot lookWithConfigurations() throws QueryFault {
+        return look(UnaryOperator.identity());
+    }
+
     private Observer withNeededConfigurations(Observer observer) {
         return needs.configurations() ? observer : observer.withoutConfigurations();
     }

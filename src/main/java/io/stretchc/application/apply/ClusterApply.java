@@ -58,6 +58,9 @@ import org.slf4j.LoggerFactory;
  * its limits, or a host is not ready.
  */
 final class ClusterApply implements ApplyTarget {
+    static final String JOURNAL_MISSING =
+            "This plan is partly applied, but its journal is missing. Resuming from the state of the cluster.";
+
     private static final Logger LOG = LoggerFactory.getLogger(ClusterApply.class);
     private static final int DEFAULT_MOVES = 32;
     private static final int DEFAULT_RECOVERING_GROUPS = 128;
@@ -386,7 +389,7 @@ final class ClusterApply implements ApplyTarget {
         }
         reconstructed.forEach(progress::add);
         selection.checkResumedRun(progress);
-        console.say("This plan is partly applied, but its journal is missing. Resuming from the state of the cluster.");
+        console.say(JOURNAL_MISSING);
         return new Decision.Apply();
     }
 

@@ -44,6 +44,7 @@ public final class StagedApply implements ApplyTarget {
     private final PlanTopology source;
     private final StageLog log;
     private final PlacementPlanner placement;
+    private MissingStageJournal observed = MissingStageJournal.NOTHING;
     private boolean hasBegun;
     private volatile boolean isReplacing;
     private volatile boolean isInterrupted;
@@ -99,8 +100,15 @@ public final class StagedApply implements ApplyTarget {
     /** The first stage makes its own checks before it changes anything. */
     @Override
     public Optional<String> check() throws ApplyFailure, QueryFault, CredentialsException, RecorderFault {
+        if (!isResumed) {
+            observed = MissingStageJournal.observe(context, plan, source.file());
+        }
+        hasBegun |= observed.showsEarlierRun();
+        if (!observed.passed().isEmpty() && observed.restart().isEmpty()) { // That restart says it itself.
+            console.say(ClusterApply.JOURNAL_MISSING);
+        }
         for (Stage stage : plan.stages()) {
-            if (!isResumed && stage.isForecast()) {
+            if (!hasBegun && stage.isForecast()) {
                 createRun(stage, Consent.BY_ID).checkAhead(context);
             }
         }
@@ -130,15 +138,22 @@ public final class StagedApply implements ApplyTarget {
     /** Only the next stage finds the state that it needs, so only its plan can be checked in full. */
     @Override
     public void printDryRun() throws ApplyFailure, QueryFault, RecorderFault {
-        boolean isNext = true;
+        boolean isNext = observed.restart().isEmpty();
+        if (!isNext) {
+            checkNext(observed.restart().orElseThrow());
+        }
         for (Stage stage : plan.stages()) {
-            boolean isDone = journal.progress.isDone(stage.id());
+            boolean isDone = isDone(stage);
             console.println(plan.labelOf(stage) + " [" + stage.id() + "]" + (isDone ? ": done in an earlier run" : ""));
             if (isNext && !isDone) {
                 checkNext(stage);
                 isNext = false;
             }
         }
+    }
+
+    private boolean isDone(Stage stage) {
+        return journal.progress.isDone(stage.id()) || observed.passed().contains(stage);
     }
 
     private void checkNext(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
@@ -161,16 +176,26 @@ public final class StagedApply implements ApplyTarget {
     }
 
     @Override
+    public List<Entry> reconstructedEntries() {
+        return observed.passed().stream()
+                .<Entry>map(stage -> new Entry.Done(console.clock().now(), stage.id(), 0, Entry.How.HELD))
+                .toList();
+    }
+
+    @Override
     public void printStart() {
-        console.say(saved.describeStart(isResumed ? "Resuming" : "Applying", journal.name));
+        console.say(saved.describeStart(hasBegun ? "Resuming" : "Applying", journal.name));
     }
 
     @Override
     public Engine.End run(Consent consent, @Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
         long startNanos = console.clock().nanos();
+        if (observed.restart().isPresent()) {
+            finishRestart(observed.restart().get(), consent);
+        }
         List<Stage> stages = plan.stages();
         for (Stage stage : stages) {
-            if (journal.progress.isDone(stage.id())) {
+            if (isDone(stage)) {
                 log.skip(stage);
                 continue;
             }
@@ -185,6 +210,20 @@ public final class StagedApply implements ApplyTarget {
         long millis = Duration.ofNanos(console.clock().nanos() - startNanos).toMillis();
         journal.write(new Entry.Finished(console.clock().now(), millis, 0, List.of()));
         return new Engine.End.Finished(List.of());
+    }
+
+    /** The journal gets no call for this, so that a further run looks at the cluster again. */
+    private void finishRestart(Stage restart, Consent consent) throws ApplyFailure, RecorderFault {
+        try {
+            if (createRun(restart, consent).apply(ApplyRun.StartListener.NONE) == ExitCode.OK) {
+                observed = MissingStageJournal.observe(context, plan, source.file());
+                for (Entry entry : reconstructedEntries()) {
+                    journal.write(entry);
+                }
+            }
+        } catch (QueryFault | CredentialsException e) {
+            throw new ApplyFailure(ApplyFailure.Kind.STOPPED, Reason.QUERY_FAILED, e.getMessage());
+        }
     }
 
     /** Returns how the run ends if no further stage may follow. */

@@ -234,6 +234,26 @@ public record Plan(
                 leftOut);
     }
 
+    /** Returns the plan with some of its steps, none of which may be its point of no return. */
+    public Plan withSteps(List<Step> some) {
+        return new Plan(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                losses,
+                consumers,
+                messageEffects,
+                /* pointOfNoReturn= */ null,
+                warnings,
+                some,
+                accounts,
+                limits,
+                leftOut);
+    }
+
     Plan withWarnings(List<String> others) {
         return new Plan(
                 scenario,
@@ -484,6 +504,11 @@ public record Plan(
         /** A file whose generations are those of the cluster. */
         public Source(String file, String hash) {
             this(file, hash, List.of());
+        }
+
+        /** Returns whether the plan is a stage that takes servers to an intermediate configuration, or on to the declared one. */
+        public boolean isAmongIntermediates() {
+            return intermediate != null || endsIntermediates;
         }
 
         /** Returns a phrase for the intermediate configuration; null if there is none. */
