@@ -120,12 +120,21 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
 
     /** Plans the change for a cluster that has failed over from exactly these servers. */
     PlanResult planWithout(List<ServerName> lost, LiveTopology topology, Forecast forecast) {
+        return planStage(
+                topology,
+                forecast,
+                (planner, previous, scope) -> planner.planNextStage(previous, scope, restarts, lost));
+    }
+
+    /** Plans the part of the change that must precede a failback and an upgrade. */
+    PlanResult planSharedSettings(List<ServerName> lost, LiveTopology topology, Forecast forecast) {
+        return planStage(topology, forecast, (planner, previous, scope) -> planner.planSharedSettings(previous, lost));
+    }
+
+    private PlanResult planStage(LiveTopology topology, Forecast forecast, Planning planning) {
         return forecast.hasDeclaredSettings()
                 ? new PlanResult.NothingToDo("An earlier stage applies the topology.")
-                : plan(
-                        topology,
-                        forecast,
-                        (planner, previous, scope) -> planner.planNextStage(previous, scope, restarts, lost));
+                : plan(topology, forecast, planning);
     }
 
     /** Returns a phrase for each difference from the topology that these plans leave as it is. */

@@ -146,7 +146,17 @@ public record RecommendationPresenter(
         return new ScenarioSelector(
                 input,
                 (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, change.withOptions(scenario))),
-                lost -> verifier.verify(input, change.planWithout(lost, topology, forecast)),
+                new ScenarioSelector.ChangePlanning() {
+                    @Override
+                    public PlanResult plan(List<ServerName> lost) {
+                        return verifier.verify(input, change.planWithout(lost, topology, forecast));
+                    }
+
+                    @Override
+                    public PlanResult planSharedSettings(List<ServerName> lost) {
+                        return verifier.verify(input, change.planSharedSettings(lost, topology, forecast));
+                    }
+                },
                 unreachableHosts);
     }
 

@@ -77,7 +77,9 @@ public final class ChangePlanner {
     /** Whether the plan may be one of several that take the servers to their declared configurations. */
     private enum Staging {
         NONE,
-        ALLOWED
+        ALLOWED,
+        /** Only the running servers change, before a failback or an upgrade starts any. */
+        SHARED_SETTINGS
     }
 
     /** Who provides the configuration files of the servers. */
@@ -108,6 +110,9 @@ public final class ChangePlanner {
             List<ServerName> retagged,
             List<Scenario.Former> leaving,
             List<DroppedSettings> dropped) {}
+
+    private static final Result NO_SHARED_SETTINGS =
+            new Result(new PlanResult.NothingToDo("No setting changes that servers must share."), List.of(), List.of());
 
     private final TopologyComparison comparison;
     private final Forecast forecast;
@@ -174,6 +179,17 @@ public final class ChangePlanner {
         return plan(previous, scope, restarts, lost, isPlain ? Staging.ALLOWED : Staging.NONE);
     }
 
+    /**
+     * Plans the next stage of a change that must precede a failback and an upgrade, since these start servers with the declared
+     * configurations. It has nothing to do if neither is due, or if such a server would work with the others and with its store.
+     */
+    public Result planSharedSettings(PreviousConfiguration previous, List<ServerName> removed) {
+        List<ServerName> lost = List.copyOf(new TreeSet<>(Lists.concat(removed, findLostServers(previous))));
+        return lost.isEmpty() && ClusterDiagnosis.findPendingUpgrade(input).isEmpty()
+                ? NO_SHARED_SETTINGS
+                : plan(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, lost, Staging.SHARED_SETTINGS);
+    }
+
     private Result plan(
             PreviousConfiguration previous,
             ChangeScope scope,
@@ -206,6 +222,10 @@ public final class ChangePlanner {
         var reloads = new InsufficientReloads(target, snapshot, compileAccounts());
         List<ServerChange> changes = allChanges.stream()
                 .filter(change -> scope.includes(change.name()))
+                .map(change ->
+                        staging == Staging.SHARED_SETTINGS || input.source().isAmongIntermediates()
+                                ? change.withoutVersion()
+                                : change)
                 .map(reloads::restartIfNeeded)
                 .toList();
         if (restarts == Restarts.HOSTS && !canRebootHosts()) {
@@ -214,13 +234,40 @@ public final class ChangePlanner {
 
                     To restart only the servers, run `stretchc plan --restart TOPOLOGY`."""))));
         }
-        IntermediateStages.Result way = findWay(changes, previous, staging, lost);
+        var stages = new IntermediateStages(
+                comparison, target, previousTopology, server -> findLoaded(server, previous), removed);
+        if (staging == Staging.SHARED_SETTINGS) {
+            if (!stages.wouldCutOffAStartedServer(changes)
+                    && intermediate.configurations().isEmpty()) {
+                return NO_SHARED_SETTINGS;
+            }
+            notices.add(
+                    "The running servers change first, because no other can start with its new configuration before that.");
+        }
+        IntermediateStages.Result way = findObstacleToStages(staging, lost)
+                .map(cause -> stages.refuse(changes, cause))
+                .orElseGet(() -> stages.derive(changes));
         List<Refusal> refusals = findRefusals(changes, way.obstacles());
         if (!refusals.isEmpty()) {
             return resultOf(new PlanResult.Refused(refusals));
         }
         if (!way.stages().isEmpty()) {
-            return planIntermediate(way.stages().get(0), previous);
+            return planIntermediate(way.stages().get(0), previous, lost, staging);
+        }
+        if (staging == Staging.SHARED_SETTINGS) {
+            return new ChangePlanner(
+                            comparison,
+                            forecast.with(input.endingIntermediates()),
+                            target,
+                            hosting,
+                            installed,
+                            intermediate)
+                    .planChange(
+                            previous,
+                            ChangeScope.of(filterRunning(
+                                    ServerModel.names(target.backbone().servers()))),
+                            restarts,
+                            lost);
         }
         Scenario.Converge scenario =
                 buildScenario(changes, differences, scope, restarts).withLostServers(lost);
@@ -266,28 +313,24 @@ public final class ChangePlanner {
                 && forecast.plans().stream().anyMatch(Plan::hasIntermediateConfiguration);
     }
 
-    private IntermediateStages.Result findWay(
-            List<ServerChange> changes, PreviousConfiguration previous, Staging staging, List<ServerName> lost) {
-        Optional<String> obstacle =
-                staging == Staging.NONE ? Optional.of("only plain `plan` has them") : findObstacleToStages(lost);
-        var stages = new IntermediateStages(
-                comparison, target, topologyOf(previous), server -> findLoaded(server, previous));
-        return obstacle.map(cause -> stages.refuse(changes, cause)).orElseGet(() -> stages.derive(changes));
-    }
-
     /** Any other stage that starts or configures a server would give it the declared configuration too early. */
-    private Optional<String> findObstacleToStages(List<ServerName> lost) {
-        List<ServerName> declared = ServerModel.names(target.backbone().servers());
+    private Optional<String> findObstacleToStages(Staging staging, List<ServerName> lost) {
+        if (staging == Staging.NONE) {
+            return Optional.of("only plain `plan` has them");
+        }
+        List<ServerName> declared =
+                Lists.without(ServerModel.names(target.backbone().servers()), lost);
         List<ServerName> running =
                 snapshot.ownClusterServers().stream().map(ServerState::name).toList();
-        boolean isComplete = lost.isEmpty()
-                && standIns.isEmpty()
+        boolean isComplete = standIns.isEmpty()
                 && forecast.configuredServers().stream().allMatch(intermediate::contains)
                 && new TreeSet<>(declared).equals(new TreeSet<>(running));
         if (!isComplete) {
             return Optional.of("other servers run than the declared ones");
         }
-        return ClusterDiagnosis.findPendingUpgrade(input).map(version -> "the nats-server version changes too");
+        return ClusterDiagnosis.findPendingUpgrade(input)
+                .filter(version -> staging != Staging.SHARED_SETTINGS)
+                .map(version -> "the nats-server version changes too");
     }
 
     private Optional<ConfBlock> findLoaded(ServerName server, PreviousConfiguration previous) {
@@ -302,12 +345,13 @@ public final class ChangePlanner {
     }
 
     /** Plans a stage for its servers alone. If they have its configuration already, plans the next one. */
-    private Result planIntermediate(IntermediateStages.Stage stage, PreviousConfiguration previous) {
+    private Result planIntermediate(
+            IntermediateStages.Stage stage, PreviousConfiguration previous, List<ServerName> lost, Staging staging) {
         IntermediateConfiguration configuration = stage.configuration();
         ResolvedTopology interim = configuration.applyTo(target);
         Result result = new ChangePlanner(
                         comparison, forecast.with(input.with(configuration)), interim, hosting, installed, intermediate)
-                .planChange(previous, ChangeScope.of(stage.servers()), Restarts.AS_NEEDED, List.of());
+                .planChange(previous, ChangeScope.of(stage.servers()), Restarts.AS_NEEDED, lost);
         if (result.plan() instanceof PlanResult.Refused) {
             return result;
         }
@@ -316,14 +360,14 @@ public final class ChangePlanner {
                         .anyMatch(step -> step.action().is(Trait.CONFIGURES_SERVER))) {
             // What blocks a later stage, such as a stream that must be replaced, comes before the first.
             Result next = new ChangePlanner(comparison, forecast.after(planned.plan()), target, hosting, installed)
-                    .planNextStage(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, List.of());
+                    .plan(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, lost, staging);
             if (next.plan() instanceof PlanResult.Refused) {
                 return next;
             }
             return new Result(planned, result.notices(), List.of());
         }
         return new ChangePlanner(comparison, forecast, target, hosting, installed, intermediate.after(stage))
-                .planNextStage(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, List.of());
+                .plan(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, lost, staging);
     }
 
     /** An earlier stage may have given a server its compiled configuration, or the tags that alone differed. */

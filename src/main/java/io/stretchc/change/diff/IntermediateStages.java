@@ -67,6 +67,7 @@ public final class IntermediateStages {
     private final ClusterModel cluster;
     private final @Nullable ResolvedTopology previous;
     private final Function<ServerName, Optional<ConfBlock>> loaded;
+    private final List<ServerName> lost;
 
     /**
      * Prepares the derivation.
@@ -79,6 +80,17 @@ public final class IntermediateStages {
             ResolvedTopology target,
             @Nullable ResolvedTopology previous,
             Function<ServerName, Optional<ConfBlock>> loaded) {
+        this(comparison, target, previous, loaded, List.of());
+    }
+
+    /** Prepares it for a cluster that has failed over from some servers, which get no stage. */
+    public IntermediateStages(
+            TopologyComparison comparison,
+            ResolvedTopology target,
+            @Nullable ResolvedTopology previous,
+            Function<ServerName, Optional<ConfBlock>> loaded,
+            List<ServerName> lost) {
+        this.lost = lost;
         this.comparison = comparison;
         this.target = target;
         this.cluster = target.backbone();
@@ -90,6 +102,7 @@ public final class IntermediateStages {
     public Result derive(List<ServerChange> changes) {
         List<ServerChange> remaining = changes.stream()
                 .filter(change -> change.cluster().equals(cluster.name()))
+                .map(ServerChange::withoutVersion)
                 .toList();
         List<Warning> obstacles = search(remaining).warnings();
         if (obstacles.isEmpty()) {
@@ -119,13 +132,20 @@ public final class IntermediateStages {
         }
     }
 
+    /** Returns whether a single server that starts with its declared configuration would be cut off from the others. */
+    public boolean wouldCutOffAStartedServer(List<ServerChange> changes) {
+        return !search(changes.stream().map(ServerChange::withRestart).toList())
+                .warnings()
+                .isEmpty();
+    }
+
     /** Returns the obstacles for a plan that cannot have stages, for a cause that follows "because". */
     public Result refuse(List<ServerChange> changes, String cause) {
         return new Result(List.of(), RouteWarning.withoutStages(search(changes).warnings(), cause));
     }
 
     private StagedChanges search(List<ServerChange> changes) {
-        return new StagedChanges(comparison.effectsOn(target), cluster, changes);
+        return new StagedChanges(comparison.effectsOn(target), cluster, changes, lost);
     }
 
     private Optional<String> findLimitation(List<ServerChange> changes) {
@@ -137,9 +157,6 @@ public final class IntermediateStages {
         }
         if (changes.stream().anyMatch(change -> change.effect().compareTo(Effect.RESTART) > 0)) {
             return Optional.of("servers also join or leave the cluster");
-        }
-        if (changes.stream().anyMatch(change -> change.changesSetting("server_version"))) {
-            return Optional.of("the nats-server version changes too");
         }
         return Optional.empty();
     }
@@ -170,7 +187,7 @@ public final class IntermediateStages {
                         .map(change -> change.name().substring("accounts.".length()))
                         .distinct()
                         .toList()),
-                ServerModel.names(cluster.servers()));
+                findRunningServers());
         boolean reloads = after(stage, changes).stream().allMatch(change -> change.effect() == Effect.RELOAD);
         return reloads ? Optional.of(stage) : Optional.empty();
     }
@@ -232,7 +249,13 @@ public final class IntermediateStages {
                 ? toRoutes(Stream.concat(
                         cluster.servers().stream().map(ServerModel::routeAddress), formerAddresses.values().stream()))
                 : List.of();
-        return new Stage(IntermediateConfiguration.withRoutes(routes, tls), ServerModel.names(cluster.servers()));
+        return new Stage(IntermediateConfiguration.withRoutes(routes, tls), findRunningServers());
+    }
+
+    private List<ServerName> findRunningServers() {
+        return ServerModel.names(cluster.servers()).stream()
+                .filter(server -> !lost.contains(server))
+                .toList();
     }
 
     private static List<Route> toRoutes(Stream<HostPort> addresses) {

@@ -230,6 +230,16 @@ public record ServerChange(
                 : this;
     }
 
+    /** Returns the change of the configuration alone. An upgrade is a stage of its own. */
+    public ServerChange withoutVersion() {
+        List<ClassifiedChange> others = settings.stream()
+                .filter(setting -> !setting.change().kind().equals("server_version"))
+                .toList();
+        return effect == Effect.RESTART && others.size() < settings.size()
+                ? ofSettings(name, cluster, others, accountSettings)
+                : this;
+    }
+
     /** Returns the former server whose address this one takes, so that both cannot run at the same time. */
     public Optional<ServerName> sharesAddressWith() {
         return Optional.ofNullable(former).filter(Former::sameAddress).map(Former::name);

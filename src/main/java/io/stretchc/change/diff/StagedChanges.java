@@ -45,9 +45,16 @@ final class StagedChanges {
     private final MeasuredEffects effects;
     private final ClusterModel cluster;
     private final List<ServerChange> servers;
+    private final List<ServerName> lost;
 
     /** Creates the search among the changes of those servers that the cluster has afterwards. */
     StagedChanges(MeasuredEffects effects, ClusterModel cluster, List<ServerChange> changes) {
+        this(effects, cluster, changes, List.of());
+    }
+
+    /** Creates the search for a cluster that has failed over from some servers. */
+    StagedChanges(MeasuredEffects effects, ClusterModel cluster, List<ServerChange> changes, List<ServerName> lost) {
+        this.lost = lost;
         this.effects = effects;
         this.cluster = cluster;
         servers = changes.stream()
@@ -205,11 +212,13 @@ final class StagedChanges {
     private Optional<Warning> findIsolatedServers() {
         List<ServerModel> moved =
                 servers.stream().filter(this::movesRoutes).map(this::modelOf).toList();
+        Stream<ServerName> absent = Stream.concat(
+                lost.stream(),
+                servers.stream()
+                        .filter(change -> change.effect() == Effect.NEW || change.effect() == Effect.RENAMED)
+                        .map(ServerChange::name));
         Set<HostPort> newAddresses = Stream.concat(
-                        moved.stream(),
-                        servers.stream()
-                                .filter(change -> change.effect() == Effect.NEW || change.effect() == Effect.RENAMED)
-                                .map(this::modelOf))
+                        moved.stream(), absent.flatMap(name -> cluster.server(name).stream()))
                 .map(ServerModel::routeAddress)
                 .collect(Collectors.toSet());
         List<ServerName> isolated = moved.stream()

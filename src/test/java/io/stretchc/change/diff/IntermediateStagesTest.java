@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A review shows the stages of a change, and fails it where no plan has them. */
@@ -44,13 +43,17 @@ final class IntermediateStagesTest {
                 .doesNotContain("will refuse");
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            2.15.4        | 2.15.5           | the nats-server version changes too
-            name: n3      | name: n4         | servers also join or leave
-            """)
-    void newCredentialsAreRefusedTogetherWith(String before, String after, String cause) {
-        assertThat(review(OLD, NEW.replace(before, after))).contains("will refuse", cause);
+    @Test
+    void newCredentialsAreRefusedTogetherWithANewServer() {
+        assertThat(review(OLD, NEW.replace("name: n3", "name: n4")))
+                .contains("will refuse", "servers also join or leave");
+    }
+
+    @Test
+    void anUpgradeLeavesTheStagesAsTheyAre() {
+        assertThat(review(OLD, NEW.replace("2.15.4", "2.15.5")))
+                .contains("2 stages")
+                .isEqualTo(review(OLD, NEW));
     }
 
     @ParameterizedTest

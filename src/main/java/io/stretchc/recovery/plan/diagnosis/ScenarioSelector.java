@@ -42,7 +42,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -76,6 +75,8 @@ import java.util.stream.Stream;
  * REPLICA_DAMAGED      replicas differ, or one has stopped         try refill
  * LOST_HOSTS_          servers were removed, and their hosts are   the rest of the failover, else converge or
  *   UNREACHABLE        known to be unreachable                     upgrade without these servers
+ * SHARED_SETTINGS_     servers are absent, or an upgrade is        the change of what a server that starts must
+ *   DIFFER             pending                                     share with the others, if there is one
  * SERVERS_REMOVED      servers were removed                        restore or readmit
  * TEMPORARY_FAILOVER   an arbiter runs, or the quorum is lowered   try return
  * TOPOLOGY_DIFFERS     always                                      try converge
@@ -94,11 +95,25 @@ public final class ScenarioSelector {
     private static final String TOPOLOGY_DIFFERS = "The cluster differs from the topology.";
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), /* undo= */ false);
 
+    /** Plans and verifies the change from the running configuration to the topology, without the lost servers that it is given. */
+    @FunctionalInterface
+    public interface ChangePlanning {
+        PlanResult plan(List<ServerName> lost);
+
+        /**
+         * Plans only for the running servers, and only if one that starts with its declared configuration could not join them,
+         * or not read its store.
+         */
+        default PlanResult planSharedSettings(List<ServerName> lost) {
+            return new PlanResult.NothingToDo("");
+        }
+    }
+
     private record Row(DecisionRule rule, BooleanSupplier condition, Supplier<Optional<Recommendation>> action) {}
 
     private final PlanInput input;
     private final BiFunction<PlanInput, Scenario, PlanResult> planner;
-    private final Function<List<ServerName>, PlanResult> changePlanner;
+    private final ChangePlanning changePlanner;
     private final Set<String> unreachableHosts;
     private final PlanningContext context;
     private final ClusterDiagnosis diagnosis;
@@ -111,14 +126,13 @@ public final class ScenarioSelector {
      * Creates a selector for one snapshot.
      *
      * @param planner plans and verifies a scenario
-     * @param changePlanner plans and verifies the change from the running configuration to the topology, without the
-     *     lost servers that it is given; it is called only if no more urgent rule answers
+     * @param changePlanner is called only if no more urgent rule answers
      * @param unreachableHosts the hosts that a driver could not inspect
      */
     public ScenarioSelector(
             PlanInput input,
             BiFunction<PlanInput, Scenario, PlanResult> planner,
-            Function<List<ServerName>, PlanResult> changePlanner,
+            ChangePlanning changePlanner,
             Set<String> unreachableHosts) {
         this.unreachableHosts = unreachableHosts;
         this.input = input;
@@ -172,6 +186,7 @@ public final class ScenarioSelector {
                         DecisionRule.LOST_HOSTS_UNREACHABLE,
                         this::mustStayFailedOver,
                         () -> Optional.of(stayFailedOver())),
+                new Row(DecisionRule.SHARED_SETTINGS_DIFFER, this::willServersStart, this::trySharedSettings),
                 new Row(
                         DecisionRule.SERVERS_REMOVED,
                         () -> !diagnosis.removedServers().isEmpty(),
@@ -291,8 +306,8 @@ public final class ScenarioSelector {
     }
 
     private PlanResult planChangeOrUpgrade(List<ServerName> lost) {
-        PlanResult change = planChange(lost);
         Optional<ServerVersion> version = diagnosis.pendingUpgrade();
+        PlanResult change = version.flatMap(pending -> planSharedSettings(lost)).orElseGet(() -> planChange(lost));
         boolean isUpgradeNext = version.isPresent()
                 && !(change instanceof PlanResult.Planned)
                 && !isRefusedFor(change, Set.of(Reason.UNSUPPORTED_CHANGE));
@@ -403,6 +418,13 @@ public final class ScenarioSelector {
         return diagnosis.removedServers().stream()
                 .filter(server -> !blockedSites.contains(context.failureScopeOf(server)))
                 .toList();
+    }
+
+    /** A failback starts servers with their declared configurations, and with some drivers so does an upgrade. */
+    private boolean willServersStart() {
+        return !diagnosis.absentServers().isEmpty()
+                || !diagnosis.removedServers().isEmpty()
+                || (diagnosis.pendingUpgrade().isPresent() && !diagnosis.isTemporaryFailoverActive());
     }
 
     private boolean needsRepair() {
@@ -655,6 +677,13 @@ public final class ScenarioSelector {
                 : result;
     }
 
+    private Optional<Recommendation> trySharedSettings() {
+        return planSharedSettings(diagnosis.removedServers())
+                .map(result -> result instanceof PlanResult.Planned planned
+                        ? new Proposal(TOPOLOGY_DIFFERS, planned)
+                        : result);
+    }
+
     /** Prefers to rebuild a site under new names, because a removed name is hard to readmit. */
     private Recommendation proposeRestoreOrReadmit(List<ServerName> removed) {
         String reason = Messages.format(
@@ -776,11 +805,20 @@ public final class ScenarioSelector {
     private PlanResult planChange(List<ServerName> lost) {
         PlanResult result = changesByLostServers.get(lost);
         if (result == null) {
-            result = changePlanner.apply(lost);
+            result = changePlanner.plan(lost);
             changesByLostServers.put(lost, result);
             attempts.add(new Decision.Attempt("converge", result));
         }
         return result;
+    }
+
+    private Optional<PlanResult> planSharedSettings(List<ServerName> lost) {
+        PlanResult result = changePlanner.planSharedSettings(lost);
+        if (result instanceof PlanResult.NothingToDo) {
+            return Optional.empty();
+        }
+        attempts.add(new Decision.Attempt("converge", result));
+        return Optional.of(result);
     }
 
     /** Names servers as one failure scope, in which a site stands for all of its servers. */

@@ -119,6 +119,7 @@ class DecisionTableTest {
                         Kind.DAMAGED_STREAMS);
             case LOST_HOSTS_UNREACHABLE ->
                 example(decideWithHostsOfUsUnreachable(), "converge", Kind.REMOVED_BY_ASSUMPTION);
+            case SHARED_SETTINGS_DIFFER -> example(decideWithSharedSettings(), "converge", Kind.REMOVED_BY_ASSUMPTION);
             case SERVERS_REMOVED ->
                 example(decide(withoutUs(), "recover", "restore"), "restore --site us", Kind.REMOVED_BY_ASSUMPTION);
             case TEMPORARY_FAILOVER ->
@@ -398,6 +399,26 @@ class DecisionTableTest {
                         (input, scenario) -> scenario instanceof Scenario.Restore ? anyPlan() : NOTHING,
                         lost -> anyPlan(),
                         Set.of(host))
+                .decide();
+    }
+
+    private static Decision decideWithSharedSettings() {
+        var change = new ScenarioSelector.ChangePlanning() {
+            @Override
+            public PlanResult plan(List<ServerName> lost) {
+                return NOTHING;
+            }
+
+            @Override
+            public PlanResult planSharedSettings(List<ServerName> lost) {
+                return anyPlan();
+            }
+        };
+        return new ScenarioSelector(
+                        inputOf(ClusterFixture.TOPOLOGY, withoutUs().snapshot()),
+                        (input, scenario) -> scenario instanceof Scenario.Restore ? anyPlan() : NOTHING,
+                        change,
+                        Set.of())
                 .decide();
     }
 
