@@ -28,11 +28,11 @@ final class LedgerApplication implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration PACE = Duration.ofMillis(40);
 
-    private final Connection connection;
+    private final List<Connection> connections;
     private final String subject;
     private final String prefix = NUID.nextGlobal() + "-";
     private final List<String> names;
-    private final ExecutorService threads = Executors.newFixedThreadPool(2);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final List<String> received = new CopyOnWriteArrayList<>();
     private final Pause writes = new Pause();
@@ -56,18 +56,25 @@ final class LedgerApplication implements AutoCloseable {
     }
 
     LedgerApplication(Connection connection, String subject, List<String> names) {
-        this.connection = connection;
+        this(List.of(connection), subject, names);
+    }
+
+    /** Reads through all connections, and writes through the next one when a message is not acknowledged. */
+    LedgerApplication(List<Connection> connections, String subject, List<String> names) {
+        this.connections = connections;
         this.subject = subject;
         this.names = names;
         writer = threads.submit(this::write);
-        threads.execute(this::read);
+        connections.forEach(connection -> threads.execute(() -> read(connection)));
     }
 
     private int write() throws InterruptedException {
         int number = 0;
+        int failures = 0;
         while (!isStopped || !acknowledged.containsKey(prefix + number)) {
             number += acknowledged.containsKey(prefix + number) ? 1 : 0;
             String id = prefix + number;
+            Connection connection = connections.get(failures % connections.size());
             Message reply =
                     connection.request(subject, ApiClient.headersOf("Nats-Msg-Id", id), id.getBytes(UTF_8), TIMEOUT);
             JsonNode ack = JsonText.parseOrMissing(
@@ -75,13 +82,15 @@ final class LedgerApplication implements AutoCloseable {
             if (ack.has("seq") && !ack.has("error")) {
                 acknowledged.put(id, ack.path("seq").asLong());
                 writes.end();
+            } else {
+                failures++;
             }
             Thread.sleep(PACE.toMillis());
         }
         return number;
     }
 
-    private void read() {
+    private void read(Connection connection) {
         Subscription inbox = connection.subscribe(connection.createInbox());
         byte[] pull = "{\"batch\":100,\"expires\":100000000}".getBytes(UTF_8);
         try {
