@@ -268,7 +268,9 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
             findings.warn(
                     new VersionWarning.RecoveryTechniqueChanges(oldTechnique, newTechnique, target, topologyFile));
         }
-        findings.warn(new FollowUpWarning.SetVersionAfterUpgrade(target));
+        if (!target.equals(context.cluster().version())) {
+            findings.warn(new FollowUpWarning.SetVersionAfterUpgrade(target));
+        }
     }
 
     private boolean isIntroducedByUpgrade(ServerFact fact) {
