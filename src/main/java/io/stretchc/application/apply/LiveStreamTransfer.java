@@ -1,5 +1,8 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.cluster.observe.messages.MessageReader;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.backups.archive.DamagedArchiveException;
 import io.stretchc.backups.codec.BackupFile;
@@ -21,6 +24,8 @@ import java.util.List;
 
 /** Takes streams of the live cluster from one account to another, through this machine. */
 record LiveStreamTransfer(ApplyCluster cluster, String formerAccount, String account) implements StreamTransfer {
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
+
     @Override
     public List<String> copy(ReplacementForm stream) throws ApplyFailure, QueryFault {
         try (var archive = new TransientArchive()) {
@@ -60,6 +65,17 @@ record LiveStreamTransfer(ApplyCluster cluster, String formerAccount, String acc
                 .orElse(now);
         Instant end = last.plusNanos(info.at("/config/duplicate_window").asLong());
         return end.isAfter(now) ? Duration.between(now, end) : Duration.ZERO;
+    }
+
+    /** {@code STREAM.INFO} does not find such a stream. */
+    @Override
+    public boolean isAssigned(String stream) throws QueryFault {
+        String request = JsonText.toLine(JsonNodeFactory.instance.objectNode().put("subject", StreamForms.parkedSubject(stream)));
+        JsonNode names = cluster.accounts()
+                .query(account)
+                .ask(MessageReader.LOCAL_API + ".STREAM.NAMES", request, REQUEST_TIMEOUT)
+                .tree();
+        return !names.has("total") || names.has("error") || JsonText.texts(names.path("streams")).contains(stream);
     }
 
     @Override

@@ -1,16 +1,65 @@
 package io.stretchc.recovery.stages.replace;
 
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.stream.Stream;
 import io.stretchc.language.topology.ServerVersion;
-import java.util.Collection;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import java.util.Optional;
-
+import io.stretchc.platform.text.Messages;
+import java.util.Collection;
+import io.stretchc.recovery.stages.replace.ReplacementRules.Obstacle;
 /** Finds why a stream cannot move to another account, beyond the {@link ReplacementRules} for every replacement. */
 record MoveRules(ResolvedTopology topology, Collection<StreamState> existing, ServerVersion version) {
-    Optional<ReplacementRules.Obstacle> findObstacle(PendingReplacement pending) {
-        return Optional.ofNullable(pending.replacement().move())
-                .map(move -> new ReplacementRules.Obstacle(
-                        "stretchc copies a stream only within its account", "Remove `renamed_from`."));
+    Optional<Obstacle> findObstacle(PendingReplacement pending) {
+        AccountMove move = pending.replacement().move();
+        if (move == null) {
+            return Optional.empty();
+        }
+        return findTakenSubject(pending)
+                .or(() -> move.isThroughTemporary()
+                        ? findTakenName(pending).or(() -> findUnstatedStorage(pending))
+                        : Optional.empty());
+    }
+
+    private Optional<Obstacle> findTakenSubject(PendingReplacement pending) {
+        StreamState moved = pending.forecast();
+        return findOthers(pending)
+                .filter(other -> other.account().equals(moved.account()))
+                .filter(other -> other.config().subjects().stream()
+                        .anyMatch(taken -> moved.config().subjects().stream()
+                                .anyMatch(subject -> Subjects.overlap(subject, taken))))
+                .findFirst()
+                .map(other -> new Obstacle(
+                        Messages.format("its subjects overlap those of stream `%s`", StreamId.of(other)),
+                        "Change the subjects of one of the two streams first."));
+    }
+
+    private Optional<Obstacle> findTakenName(PendingReplacement pending) {
+        StreamReplacement replacement = pending.replacement();
+        String temporary = ReplacementForm.temporaryName(replacement.stream().name());
+        return findOthers(pending)
+                .filter(other -> other.name().equals(temporary) && replacement.accounts().contains(other.account()))
+                .findFirst()
+                .map(other -> new Obstacle(
+                        Messages.format("another stream has the name `%s`", StreamId.of(other)),
+                        "Delete that stream first."));
+    }
+
+    /** Only the topology tells a resumed run that a temporary stream in files has come from memory. */
+    private Optional<Obstacle> findUnstatedStorage(PendingReplacement pending) {
+        boolean isStated = topology.source().streams().stream()
+                .filter(declared -> StreamId.of(declared).equals(pending.replacement().stream()))
+                .anyMatch(declared -> declared.config().settings().isStated("storage"));
+        return isStated || AccountMove.canArchive(pending.source().config().storage(), version)
+                ? Optional.empty()
+                : Optional.of(new Obstacle(
+                        Messages.format("nats-server %s can move it only through files, and its `storage` is not declared", version),
+                        "Declare `storage: memory` or `storage: file` for it."));
+    }
+
+    private Stream<StreamState> findOthers(PendingReplacement pending) {
+        return existing.stream().filter(stream -> !pending.parts().contains(stream));
     }
 }

@@ -144,9 +144,7 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
 
     /** Returns the configuration of the stream afterwards. */
     public ReplacementForm result() {
-        return formOf(source)
-                .copyAs(replacement.stream().name(), replacement.changes())
-                .finished();
+        return new MovedForm(formOf(source).copyAs(replacement.stream().name(), replacement.changes())).finished();
     }
 
     /** Returns the stream as it will be, without what identifies the one that it replaces. */

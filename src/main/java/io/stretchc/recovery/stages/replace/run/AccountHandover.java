@@ -90,7 +90,13 @@ final class AccountHandover {
         discardCopy();
     }
 
+    /** A server gives up an interrupted restore after some seconds, unless it has the whole archive. */
     private void discardCopy() throws ApplyFailure, QueryFault {
+        session.await(
+                ReplacementSession.PATIENCE,
+                () -> session.streams().find(stream).isEmpty() && transfer.isAssigned(stream)
+                        ? Optional.of(Messages.format("an earlier restore of `%s` has not ended", copyId()))
+                        : Optional.empty());
         Optional<AccountStreams.Reading> found = session.streams().find(stream);
         if (found.isEmpty()) {
             return;

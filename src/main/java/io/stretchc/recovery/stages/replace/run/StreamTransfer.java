@@ -21,6 +21,9 @@ public interface StreamTransfer {
      */
     Duration findLifeOfRemovedIds(String stream) throws QueryFault;
 
+    /** Returns whether the new account has a parked stream of this name, also one that is still being restored. */
+    boolean isAssigned(String stream) throws QueryFault;
+
     /** Returns how far the slowest replica of a stream in the new account has come, which its leader may overstate. */
     long findReplicatedEnd(String stream) throws QueryFault;
 }
