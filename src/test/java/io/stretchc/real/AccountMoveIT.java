@@ -1,44 +1,45 @@
 package io.stretchc.real;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Objects;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Map;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.List;
-import io.stretchc.platform.json.JsonText;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.stream.IntStream;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.concurrent.atomic.AtomicReference;
-import io.nats.client.api.KeyValueConfiguration;
-import io.nats.client.KeyValue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Dispatcher;
+import io.nats.client.KeyValue;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
+import io.nats.client.api.KeyValueConfiguration;
 import io.stretchc.cli.Main;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.plan.context.Lists;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stream moves to another account, where its clients find what they have left. */
 final class AccountMoveIT {
     private static final int PORTS = 26_500;
     private static final String ACCOUNTS = "accounts:\n";
-    private static final String OPS = "  - { name: OPS, users: [{ user: ops, password: { env: NATS_APP_PASSWORD } }] }\n";
+    private static final String OPS =
+            "  - { name: OPS, users: [{ user: ops, password: { env: NATS_APP_PASSWORD } }] }\n";
     private static final String REPLICATED = "\"num_replicas\":3";
     private static final int HISTORY = 20;
 
@@ -79,7 +80,9 @@ final class AccountMoveIT {
             create(app, "AUDIT", REPLICATED + ",\"allow_direct\":true");
             app.succeed(
                     "STREAM.UPDATE.AUDIT",
-                    JsonText.toLine(((ObjectNode) configOf(app, "AUDIT")).put("deny_delete", true).put("deny_purge", true)));
+                    JsonText.toLine(((ObjectNode) configOf(app, "AUDIT"))
+                            .put("deny_delete", true)
+                            .put("deny_purge", true)));
             createConsumer(app, "AUDIT", "held", """
                     "deliver_policy":"new","inactive_threshold":3600000000000,"pause_until":"2100-01-01T00:00:00Z\"""");
             createConsumer(app, "AUDIT", "single", "\"num_replicas\":1,\"mem_storage\":true");
@@ -87,7 +90,9 @@ final class AccountMoveIT {
             app.store("AUDIT.old", "late");
             create(app, "JOBS", REPLICATED + ",\"retention\":\"workqueue\"", Duration.ofSeconds(20));
             create(app, "NEWS", REPLICATED + ",\"retention\":\"interest\"", Duration.ofSeconds(20));
-            app.connection().keyValueManagement().create(KeyValueConfiguration.builder("flags").replicas(3).build());
+            app.connection()
+                    .keyValueManagement()
+                    .create(KeyValueConfiguration.builder("flags").replicas(3).build());
             KeyValue flags = app.connection().keyValue("flags");
             flags.put("colour", "red");
             flags.put("gone", "soon");
@@ -111,13 +116,18 @@ final class AccountMoveIT {
             assertThat(ops.consumer("AUDIT", "reader").path("config")).isEqualTo(reader);
             JsonNode held = ops.consumer("AUDIT", "held");
             assertThat(held.at("/config/pause_until").asText()).startsWith("2100");
-            assertThat(held.at("/config/inactive_threshold").asLong()).isEqualTo(Duration.ofHours(1).toNanos());
+            assertThat(held.at("/config/inactive_threshold").asLong())
+                    .isEqualTo(Duration.ofHours(1).toNanos());
             assertThat(held.path("num_pending").asInt()).isEqualTo(1);
             assertThat(takeNext(ops, "AUDIT", "single")).isEqualTo(3);
             assertKeptOnEachReplica(ops, "AUDIT", Objects.requireNonNull(history.get("AUDIT")));
             for (String stream : List.of("JOBS", "NEWS")) {
                 assertThat(ops.messages(stream)).isEqualTo(history.get(stream));
-                onEachReplica(ops, "STREAM", stream, () -> assertThat(ops.messages(stream)).isEqualTo(history.get(stream)));
+                onEachReplica(
+                        ops,
+                        "STREAM",
+                        stream,
+                        () -> assertThat(ops.messages(stream)).isEqualTo(history.get(stream)));
                 assertThat(takeNext(ops, stream, "reader")).isEqualTo(8);
                 await().until(() -> ops.state(stream).path("first_seq").asInt() == 9);
             }
@@ -149,7 +159,10 @@ final class AccountMoveIT {
             assertKept(tenants.ops(), "INVOICES", bills);
             assertKeptOnEachReplica(tenants.ops(), "CACHE", cache);
             assertThat(Stream.of("INVOICES", "CACHE"))
-                    .allMatch(stream -> configOf(tenants.ops(), stream).path("storage").asText().equals("memory"));
+                    .allMatch(stream -> configOf(tenants.ops(), stream)
+                            .path("storage")
+                            .asText()
+                            .equals("memory"));
             tenants.assertSettled("BILLS", "INVOICES", "CACHE");
         }
     }
@@ -176,13 +189,16 @@ final class AccountMoveIT {
             assertThat(thaw(damaged)).isEqualTo(5);
             assertThat(tenants.cluster().file("apply.log")).content().contains("lacks message 12");
             assertThat(configOf(app, "AUDIT")).isEqualTo(config);
-            assertThat(app.consumer("AUDIT", "reader").path("paused").asBoolean()).isFalse();
+            assertThat(app.consumer("AUDIT", "reader").path("paused").asBoolean())
+                    .isFalse();
             assertThat(namesOf(ops)).isEmpty();
 
             Process repeated = freezeAt(tenants.cluster(), ops, "STREAM.MSG.GET.AUDIT");
             app.succeed("STREAM.MSG.DELETE.AUDIT", "{\"seq\":13}");
             List<JsonNode> audit = app.messages("AUDIT");
-            assertThat(thaw(repeated)).as(Files.readString(tenants.cluster().file("apply.log"))).isZero();
+            assertThat(thaw(repeated))
+                    .as(Files.readString(tenants.cluster().file("apply.log")))
+                    .isZero();
             assertKept(ops, "AUDIT", audit);
             tenants.assertSettled("AUDIT");
         }
@@ -191,7 +207,8 @@ final class AccountMoveIT {
     @ParameterizedTest
     @CsvSource({"2.12.15, AUDIT", "2.15.4, AUDIT", "2.15.4, TRAIL"})
     @Tag("long")
-    void aMoveFinishesAlthoughApplyIsKilledAtEveryChange(String version, String name, @TempDir Path home) throws Exception {
+    void aMoveFinishesAlthoughApplyIsKilledAtEveryChange(String version, String name, @TempDir Path home)
+            throws Exception {
         try (var tenants = Tenants.start(home, version)) {
             EditedCluster cluster = tenants.cluster();
             create(tenants.app(), "AUDIT", REPLICATED);
@@ -233,7 +250,8 @@ final class AccountMoveIT {
     /** Continues as on another machine, with a new plan, unless nothing is left to plan. */
     private static void forgetPlan(EditedCluster cluster) throws IOException {
         try (Stream<Path> files = Files.list(cluster.file(""))) {
-            for (Path file : files.filter(path -> path.getFileName().toString().startsWith(Operator.PLAN)).toList()) {
+            for (Path file : files.filter(path -> path.getFileName().toString().startsWith(Operator.PLAN))
+                    .toList()) {
                 Files.delete(file);
             }
         }
@@ -246,7 +264,11 @@ final class AccountMoveIT {
         return request.getSubject()
                 + config.path("subjects")
                 + config.path("sealed").asBoolean()
-                + config.path("metadata").propertyStream().map(Map.Entry::getKey).sorted().toList();
+                + config.path("metadata")
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .sorted()
+                        .toList();
     }
 
     private static Process freezeAt(EditedCluster cluster, ApiClient client, String endpoint) throws Exception {
@@ -263,7 +285,10 @@ final class AccountMoveIT {
     }
 
     private static boolean signal(Process process, String signal) throws Exception {
-        return new ProcessBuilder("sh", "-c", "kill " + signal + " " + process.pid()).start().waitFor() == 0;
+        return new ProcessBuilder("sh", "-c", "kill " + signal + " " + process.pid())
+                        .start()
+                        .waitFor()
+                == 0;
     }
 
     private static void create(ApiClient client, String stream, String settings) {
@@ -284,12 +309,14 @@ final class AccountMoveIT {
         Stream.of(1, 10, HISTORY)
                 .forEach(sequence -> client.succeed("STREAM.MSG.DELETE." + stream, "{\"seq\":" + sequence + "}"));
         IntStream.rangeClosed(2, 7)
-                .forEach(sequence -> assertThat(takeNext(client, stream, "reader")).isEqualTo(sequence));
+                .forEach(sequence ->
+                        assertThat(takeNext(client, stream, "reader")).isEqualTo(sequence));
     }
 
     private static void createConsumer(ApiClient client, String stream, String name, String settings) {
         String config = "{\"durable_name\":\"%s\",\"ack_policy\":\"explicit\",%s}".formatted(name, settings);
-        await().until(() -> client.createConsumer(stream, name, config, "create").has("created"));
+        await().until(() ->
+                client.createConsumer(stream, name, config, "create").has("created"));
     }
 
     private static long takeNext(ApiClient client, String stream, String consumer) {
@@ -310,9 +337,14 @@ final class AccountMoveIT {
 
     private static void assertKeptOnEachReplica(ApiClient client, String stream, List<JsonNode> history) {
         onEachReplica(client, "STREAM", stream, () -> assertHasMessagesAndIds(client, stream, history));
-        onEachReplica(client, "CONSUMER", stream + ".reader", () -> assertThat(
-                        client.consumer(stream, "reader").at("/delivered/stream_seq").asInt())
-                .isEqualTo(7));
+        onEachReplica(
+                client,
+                "CONSUMER",
+                stream + ".reader",
+                () -> assertThat(client.consumer(stream, "reader")
+                                .at("/delivered/stream_seq")
+                                .asInt())
+                        .isEqualTo(7));
         assertKept(client, stream, history);
     }
 
@@ -346,7 +378,8 @@ final class AccountMoveIT {
         return JsonText.texts(client.succeed("STREAM.NAMES", "").path("streams"));
     }
 
-    private static void assertSettled(EditedCluster cluster, ApiClient client, List<String> streams) throws IOException {
+    private static void assertSettled(EditedCluster cluster, ApiClient client, List<String> streams)
+            throws IOException {
         assertThat(namesOf(client)).containsExactlyInAnyOrderElementsOf(streams);
         for (String stream : streams) {
             assertThat(configOf(client, stream).toString()).doesNotContain("stretchc");

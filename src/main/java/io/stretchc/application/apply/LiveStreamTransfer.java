@@ -1,15 +1,15 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.cluster.observe.messages.MessageReader;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.backups.archive.DamagedArchiveException;
 import io.stretchc.backups.codec.BackupFile;
 import io.stretchc.backups.store.TransferException;
 import io.stretchc.backups.store.TransientArchive;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.nats.JnatsRawStream;
 import io.stretchc.platform.json.JsonText;
@@ -70,12 +70,15 @@ record LiveStreamTransfer(ApplyCluster cluster, String formerAccount, String acc
     /** {@code STREAM.INFO} does not find such a stream. */
     @Override
     public boolean isAssigned(String stream) throws QueryFault {
-        String request = JsonText.toLine(JsonNodeFactory.instance.objectNode().put("subject", StreamForms.parkedSubject(stream)));
+        String request = JsonText.toLine(
+                JsonNodeFactory.instance.objectNode().put("subject", StreamForms.parkedSubject(stream)));
         JsonNode names = cluster.accounts()
                 .query(account)
                 .ask(MessageReader.LOCAL_API + ".STREAM.NAMES", request, REQUEST_TIMEOUT)
                 .tree();
-        return !names.has("total") || names.has("error") || JsonText.texts(names.path("streams")).contains(stream);
+        return !names.has("total")
+                || names.has("error")
+                || JsonText.texts(names.path("streams")).contains(stream);
     }
 
     @Override

@@ -1,15 +1,17 @@
 package io.stretchc.recovery.stages.replace;
 
-import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.recovery.steps.StreamId;
-import java.util.stream.Stream;
-import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import java.util.Optional;
+import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
-import java.util.Collection;
 import io.stretchc.recovery.stages.replace.ReplacementRules.Obstacle;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Finds why a stream cannot move to another account, beyond the {@link ReplacementRules} for every replacement. */
 record MoveRules(ResolvedTopology topology, Collection<StreamState> existing, ServerVersion version) {
     Optional<Obstacle> findObstacle(PendingReplacement pending) {
@@ -25,11 +27,14 @@ record MoveRules(ResolvedTopology topology, Collection<StreamState> existing, Se
 
     private Optional<Obstacle> findTakenSubject(PendingReplacement pending) {
         StreamState moved = pending.forecast();
+        // A declaration need not state the subject that nats-server derives from the name.
+        List<String> subjects = (moved.config().subjects().isEmpty() ? pending.source() : moved)
+                .config()
+                .subjects();
         return findOthers(pending)
                 .filter(other -> other.account().equals(moved.account()))
                 .filter(other -> other.config().subjects().stream()
-                        .anyMatch(taken -> moved.config().subjects().stream()
-                                .anyMatch(subject -> Subjects.overlap(subject, taken))))
+                        .anyMatch(taken -> subjects.stream().anyMatch(subject -> Subjects.overlap(subject, taken))))
                 .findFirst()
                 .map(other -> new Obstacle(
                         Messages.format("its subjects overlap those of stream `%s`", StreamId.of(other)),
@@ -40,7 +45,8 @@ record MoveRules(ResolvedTopology topology, Collection<StreamState> existing, Se
         StreamReplacement replacement = pending.replacement();
         String temporary = ReplacementForm.temporaryName(replacement.stream().name());
         return findOthers(pending)
-                .filter(other -> other.name().equals(temporary) && replacement.accounts().contains(other.account()))
+                .filter(other ->
+                        other.name().equals(temporary) && replacement.accounts().contains(other.account()))
                 .findFirst()
                 .map(other -> new Obstacle(
                         Messages.format("another stream has the name `%s`", StreamId.of(other)),
@@ -55,7 +61,9 @@ record MoveRules(ResolvedTopology topology, Collection<StreamState> existing, Se
         return isStated || AccountMove.canArchive(pending.source().config().storage(), version)
                 ? Optional.empty()
                 : Optional.of(new Obstacle(
-                        Messages.format("nats-server %s can move it only through files, and its `storage` is not declared", version),
+                        Messages.format(
+                                "nats-server %s can move it only through files, and its `storage` is not declared",
+                                version),
                         "Declare `storage: memory` or `storage: file` for it."));
     }
 
