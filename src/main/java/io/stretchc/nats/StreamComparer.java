@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.cluster.observe.messages.RawStream;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /** Compares the messages of a stream of an account with those of a copy. */
 public record StreamComparer(JetStreamClient account) {
@@ -34,7 +35,9 @@ public record StreamComparer(JetStreamClient account) {
      * Returns the first message in a range of sequences that the copy lacks, or has with another subject, time, payload or
      * headers. One that the stream removes meanwhile does not count.
      */
-    public OptionalLong findUncopied(String stream, RawStream copy, long first, long last) throws QueryFault {
+    public OptionalLong findUncopied(
+            String stream, RawStream copy, UnaryOperator<String> subjectInCopy, long first, long last)
+            throws QueryFault {
         var origin = new JnatsRawStream(account, stream);
         RawStream.Cursor originals = origin.read(RawStream.ALL_SUBJECTS, first, last);
         RawStream.Cursor copies = copy.read(RawStream.ALL_SUBJECTS, first, last);
@@ -44,7 +47,9 @@ public record StreamComparer(JetStreamClient account) {
             if (found.filter(message -> message.sequence() >= sequence).isEmpty()) {
                 found = skipTo(copies, sequence);
             }
-            if (!found.map(StreamComparer::asMirrored).equals(original.map(StreamComparer::asMirrored))
+            RawMessage expected = asMirrored(
+                    original.get(), subjectInCopy.apply(original.get().subject()));
+            if (!found.map(StreamComparer::asMirrored).equals(Optional.of(expected))
                     && origin.find(sequence).isPresent()) {
                 return OptionalLong.of(sequence);
             }
@@ -62,11 +67,11 @@ public record StreamComparer(JetStreamClient account) {
     }
 
     private static RawMessage asMirrored(RawMessage message) {
+        return asMirrored(message, message.subject());
+    }
+
+    private static RawMessage asMirrored(RawMessage message, String subject) {
         return new RawMessage(
-                message.sequence(),
-                message.subject(),
-                message.time(),
-                message.headers().withoutConditions(),
-                message.payload());
+                message.sequence(), subject, message.time(), message.headers().withoutConditions(), message.payload());
     }
 }

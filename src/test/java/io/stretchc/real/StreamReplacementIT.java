@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Dispatcher;
 import io.nats.client.Message;
-import io.nats.client.Subscription;
 import io.stretchc.cli.Main;
+import io.stretchc.compiler.resolve.HiddenStream;
 import io.stretchc.nats.MessageIdRegistration;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.context.Lists;
@@ -147,23 +147,23 @@ final class StreamReplacementIT {
             try (var billing = start(client, "BILLS", "INVOICES")) {
                 assertThat(cluster.tryPlan().code()).isZero();
 
-                Process damaged = startAndFreezeWhileCopying(cluster, client, "INVOICES");
+                var damaged = SuspendedApply.whileCopying(cluster, client, "$JS.API", "INVOICES", HISTORY + 1);
                 assertThat(configOf(client, "INVOICES").path("mirror_direct").asBoolean())
                         .isFalse();
                 client.succeed("STREAM.MSG.DELETE.INVOICES", "{\"seq\":12}");
-                assertThat(thaw(damaged)).isEqualTo(5);
+                assertThat(damaged.resume()).isEqualTo(5);
                 assertThat(cluster.file("apply.log")).content().contains("lacks message 12");
                 assertThat(configOf(client, "BILLS")).isEqualTo(config);
                 assertThat(client.request("STREAM.INFO.INVOICES", "").has("error"))
                         .isTrue();
                 billing.awaitTraffic();
 
-                Process repeated = startAndFreezeWhileCopying(cluster, client, "INVOICES");
+                var repeated = SuspendedApply.whileCopying(cluster, client, "$JS.API", "INVOICES", HISTORY + 1);
                 client.succeed("STREAM.MSG.DELETE.BILLS", "{\"seq\":13}");
                 List<JsonNode> bills = client.messages("BILLS").stream()
                         .filter(message -> message.path("seq").asInt() <= HISTORY)
                         .toList();
-                assertThat(thaw(repeated))
+                assertThat(repeated.resume())
                         .as(Files.readString(cluster.file("apply.log")))
                         .isZero();
                 assertKept(client, "INVOICES", bills, billing);
@@ -174,26 +174,24 @@ final class StreamReplacementIT {
 
     @Test
     @Tag("long")
-    void aMessageThatIsDeletedOnTheWayBackStaysDeleted(@TempDir Path home) throws Exception {
+    void noClientReachesTheCopyOnTheWayBack(@TempDir Path home) throws Exception {
         try (var cluster = new EditedCluster(home, "2.15.4", PORTS + 80);
                 var client = new ApiClient(cluster.connect("app", Operator.APP_PASSWORD))) {
             create(cluster, client, "ORDERS", REPLICATED + ",\"storage\":\"memory\"");
-            List<JsonNode> orders = client.messages("ORDERS").stream()
-                    .filter(message -> message.path("seq").asInt() != 12)
-                    .toList();
+            List<JsonNode> orders = client.messages("ORDERS");
             declare(cluster, "{ name: ORDERS, account: APP, replicas: 3, storage: file }");
             try (var ordering = start(client, "ORDERS")) {
                 assertThat(cluster.tryPlan().code()).isZero();
-                Process first = startAndFreezeWhileCopying(cluster, client, "ORDERS");
-                client.succeed("STREAM.MSG.DELETE.ORDERS", "{\"seq\":12}");
-                assertThat(thaw(first)).isEqualTo(5);
+                var first = SuspendedApply.whileCopying(cluster, client, HiddenStream.API_ALIAS, "ORDERS", HISTORY + 1);
+                for (String endpoint : List.of("MSG.GET", "MSG.DELETE", "PURGE", "DELETE")) {
+                    assertThat(cluster.api("STREAM." + endpoint + ".ORDERS", "{\"seq\":12}"))
+                            .as(endpoint)
+                            .isEmpty();
+                }
+                assertThat(cluster.createConsumer("ORDERS", "late")).isEmpty();
+                first.process().destroyForcibly().waitFor();
 
-                Process resumed = cluster.start(Main.class, cluster.applyArguments(), "apply.log");
-                assertThat(resumed.waitFor()).isEqualTo(5);
-                assertThat(cluster.file("apply.log")).content().contains("lacks message 12");
-                assertThat(client.messages("ORDERS")).startsWith(orders.toArray(JsonNode[]::new));
-
-                client.succeed("STREAM.MSG.DELETE." + TEMPORARY, "{\"seq\":12}");
+                assertThat(cluster.tryPlan().code()).isZero();
                 cluster.apply();
 
                 assertKept(client, "ORDERS", orders, ordering);
@@ -211,7 +209,7 @@ final class StreamReplacementIT {
             client.store("ORDERS.old", "last");
             declare(cluster, "{ name: ORDERS, account: APP, replicas: 3, storage: file }");
             assertThat(cluster.tryPlan().code()).isZero();
-            Process first = startAndFreezeWhileCopying(cluster, client, "ORDERS");
+            var first = SuspendedApply.whileCopying(cluster, client, HiddenStream.API_ALIAS, "ORDERS", HISTORY + 1);
             for (int number = 0; number < MessageIdRegistration.MAX_MESSAGES; number++) {
                 client.connection().publish("ORDERS.burst", new byte[0]);
                 if (number % 1000 == 999) {
@@ -220,7 +218,7 @@ final class StreamReplacementIT {
             }
             long messages = client.state(TEMPORARY).path("messages").asLong();
 
-            assertThat(thaw(first)).isEqualTo(5);
+            assertThat(first.resume()).isEqualTo(5);
             assertThat(cluster.file("apply.log")).content().contains("would not recognize all duplicates", TEMPORARY);
             assertThat(client.send("ORDERS.old", "again", "Nats-Msg-Id", "old5")
                             .path("duplicate")
@@ -237,30 +235,6 @@ final class StreamReplacementIT {
             assertThat(takeNext(client, "ORDERS")).isEqualTo(8);
             assertSettled(cluster, client, "ORDERS");
         }
-    }
-
-    /** The mirror copies the history while {@code apply} is suspended, several observations before it parks the origin. */
-    private static Process startAndFreezeWhileCopying(EditedCluster cluster, ApiClient client, String copy)
-            throws Exception {
-        Subscription creations = client.connection().subscribe("$JS.API.STREAM.CREATE." + copy);
-        Process apply = cluster.start(Main.class, cluster.applyArguments(), "apply.log");
-        await().until(() -> creations.nextMessage(ApiClient.TIMEOUT) != null && signal(apply, "-STOP"));
-        creations.unsubscribe();
-        await().until(() ->
-                cluster.api("STREAM.INFO." + copy, "").at("/state/last_seq").asInt() > HISTORY);
-        return apply;
-    }
-
-    private static int thaw(Process apply) throws Exception {
-        assertThat(signal(apply, "-CONT")).isTrue();
-        return apply.waitFor();
-    }
-
-    private static boolean signal(Process process, String signal) throws Exception {
-        return new ProcessBuilder("sh", "-c", "kill " + signal + " " + process.pid())
-                        .start()
-                        .waitFor()
-                == 0;
     }
 
     @Test
@@ -361,7 +335,7 @@ final class StreamReplacementIT {
         }
     }
 
-    private static void declare(EditedCluster cluster, String streams) throws IOException {
+    static void declare(EditedCluster cluster, String streams) throws IOException {
         cluster.change(Map.of(ACCOUNTS, "streams: [" + streams.replace("\n", " ") + "]\n" + ACCOUNTS));
     }
 
@@ -392,11 +366,11 @@ final class StreamReplacementIT {
                 .isTrue();
     }
 
-    private static JsonNode configOf(ApiClient client, String stream) {
+    static JsonNode configOf(ApiClient client, String stream) {
         return client.succeed("STREAM.INFO." + stream, "").path("config");
     }
 
-    private static void assertSettled(EditedCluster cluster, ApiClient client, String... streams) throws IOException {
+    static void assertSettled(EditedCluster cluster, ApiClient client, String... streams) throws IOException {
         assertThat(JsonText.texts(client.succeed("STREAM.NAMES", "").path("streams")))
                 .containsExactlyInAnyOrderElementsOf(Lists.concat(EditedCluster.STREAMS, List.of(streams)));
         for (String stream : streams) {

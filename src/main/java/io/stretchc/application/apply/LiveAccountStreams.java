@@ -23,7 +23,9 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.ConsumerRequests;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.JnatsRawStream;
@@ -40,16 +42,22 @@ import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.session.CallGuard;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
 import io.stretchc.recovery.stages.replace.run.AccountStreams;
-import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The streams of one account of the live cluster. A request is repeated while the cluster elects a leader. */
-record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) implements AccountStreams {
+/**
+ * The streams of one account of the live cluster. A request is repeated while the cluster elects a leader.
+ *
+ * @param api the prefix of the requests
+ */
+record LiveAccountStreams(ApplyCluster cluster, String account, String api, Clock clock) implements AccountStreams {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
     /** Longer than an election. */
@@ -63,7 +71,24 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
                 .map(info -> new Reading(
                         new ReplacementForm(JsonText.toLine(info.path("config"))),
                         info.at("/state/last_seq").asLong(),
-                        info.at("/state/bytes").asLong()));
+                        info.at("/state/bytes").asLong(),
+                        ApiValues.parseTime(info.at("/state/last_ts").asText()).orElse(Instant.EPOCH),
+                        ApiValues.parseTime(info.path("ts").asText()).orElseThrow()));
+    }
+
+    @Override
+    public RawStream messagesOf(String stream) throws QueryFault {
+        return new JnatsRawStream(client(), stream);
+    }
+
+    @Override
+    public List<String> listSubjects(String stream) throws QueryFault {
+        return ask("STREAM.INFO." + stream, "{\"subjects_filter\":\">\"}")
+                .orElseThrow()
+                .at("/state/subjects")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     @Override
@@ -90,7 +115,9 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
     public boolean isCopied(String stream) throws QueryFault {
         ClusterSnapshot snapshot = cluster.look();
         Optional<StreamState> state = snapshot.stream(account, stream);
-        return HiddenConsumers.exist(cluster.system(), snapshot, state.orElseThrow(() -> unreadable(stream)));
+        return HiddenConsumers.exist(cluster.system(), snapshot, state.orElseThrow(() -> unreadable(stream)))
+                || state.get().consumers().stream()
+                        .anyMatch(consumer -> new StreamSettings(consumer.json()).has("sourcing"));
     }
 
     /**
@@ -113,15 +140,12 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
     }
 
     @Override
-    public OptionalLong findUncopied(String stream, StreamId copy, long first, long last) throws QueryFault {
+    public OptionalLong findUncopied(
+            String stream, RawStream copy, UnaryOperator<String> subjectInCopy, long first, long last)
+            throws QueryFault {
         return first > last
                 ? OptionalLong.empty()
-                : new StreamComparer(client())
-                        .findUncopied(
-                                stream,
-                                new JnatsRawStream(cluster.accounts().client(copy.account()), copy.name()),
-                                first,
-                                last);
+                : new StreamComparer(client()).findUncopied(stream, copy, subjectInCopy, first, last);
     }
 
     @Override
@@ -172,7 +196,8 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
                 JsonText.toLine(config),
                 List.of(),
                 position);
-        return new ConsumerReading(SiteConsumer.of(state), state.durable(), position.ackPending() > 0);
+        boolean isDurable = state.durable() && !ReplacementForm.isInternalConsumer(state.name(), state.json());
+        return new ConsumerReading(SiteConsumer.of(state), isDurable, position.ackPending() > 0);
     }
 
     @Override
@@ -265,8 +290,8 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
     private Optional<JsonNode> ask(String endpoint, String body, ErrorCode... tolerated) throws QueryFault {
         long deadline = clock.nanos() + RETRY_TIMEOUT.toNanos();
         while (true) {
-            JsonNode response = query().ask(MessageReader.LOCAL_API + "." + endpoint, body, REQUEST_TIMEOUT)
-                    .tree();
+            JsonNode response =
+                    query().ask(api + "." + endpoint, body, REQUEST_TIMEOUT).tree();
             JetStreamApiError error = response.isObject()
                     ? JetStreamApiError.from(response).orElse(null)
                     : JetStreamApiError.unavailable("no response");
@@ -289,7 +314,7 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
     }
 
     private MessageReader reader(String stream) throws QueryFault {
-        return new MessageReader(query(), MessageReader.LOCAL_API, stream, RETRY_TIMEOUT);
+        return new MessageReader(query(), api, stream, RETRY_TIMEOUT);
     }
 
     private ClusterQuery query() throws QueryFault {
@@ -297,6 +322,6 @@ record LiveAccountStreams(ApplyCluster cluster, String account, Clock clock) imp
     }
 
     private JetStreamClient client() throws QueryFault {
-        return cluster.accounts().client(account);
+        return new JetStreamClient(cluster.accounts().client(account).connection(), api);
     }
 }

@@ -4,7 +4,11 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.flow.MappedSubjects;
+import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.resolve.HiddenStream;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
@@ -86,6 +90,13 @@ final class ReplacementStageRun implements AutoCloseable {
     void apply(ApplyRun.StartListener listener, BooleanSupplier isInterrupted)
             throws ApplyFailure, QueryFault, RecorderFault {
         Optional<PendingReplacement> pending = check();
+        Optional<String> exposure = findExposure();
+        if (exposure.isPresent()) {
+            if (pending.isEmpty()) {
+                return; // A later stage has begun.
+            }
+            throw ApplyFailure.stale(ApplyFailure.Reason.PLAN_STALE, List.of(exposure.get()));
+        }
         ReplacementSession session = createSession(approved.stream().account(), isInterrupted);
         AccountMove move = approved.move();
         listener.onStart();
@@ -103,10 +114,27 @@ final class ReplacementStageRun implements AutoCloseable {
         }
     }
 
+    /** Says which server lets clients reach a stream that must be hidden. */
+    private Optional<String> findExposure() throws QueryFault {
+        for (HiddenStream stream : approved.hiddenStreams()) {
+            for (ServerState server : cluster.look().ownClusterServers()) {
+                if (!MappedSubjects.read(cluster.system(), server, stream.account())
+                        .containsAll(stream.subjects())) {
+                    return Optional.of(Messages.format(
+                            "server `%s` does not hide stream `%s` from clients", server.name(), stream.name()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     private ReplacementSession createSession(String account, BooleanSupplier isInterrupted) throws QueryFault {
         Console console = context.console();
+        boolean hasHiddenStream = approved.hiddenStreams().stream()
+                .anyMatch(hidden -> hidden.account().equals(account));
+        String api = hasHiddenStream ? HiddenStream.API_ALIAS : MessageReader.LOCAL_API;
         return new ReplacementSession(
-                new LiveAccountStreams(cluster, account, console.clock()),
+                new LiveAccountStreams(cluster, account, api, console.clock()),
                 cluster.look().oldestVersion().orElseThrow(),
                 console.clock(),
                 console,

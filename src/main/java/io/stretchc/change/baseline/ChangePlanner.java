@@ -40,6 +40,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.simulate.Forecast;
+import io.stretchc.recovery.stages.replace.planning.ReplacementConfiguration;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,6 +48,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -269,6 +271,11 @@ public final class ChangePlanner {
                             restarts,
                             lost);
         }
+        Optional<Result> aroundReplacements =
+                staging == Staging.ALLOWED ? planServersAroundReplacements(previous, changes, lost) : Optional.empty();
+        if (aroundReplacements.isPresent()) {
+            return aroundReplacements.get();
+        }
         Scenario.Converge scenario =
                 buildScenario(changes, differences, scope, restarts).withLostServers(lost);
         List<ObservedConfiguration> observed = hosting == Hosting.LOCAL
@@ -368,6 +375,49 @@ public final class ChangePlanner {
         }
         return new ChangePlanner(comparison, forecast, target, hosting, installed, intermediate.after(stage))
                 .plan(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, lost, staging);
+    }
+
+    /** Plans for the servers alone, if they lack the configuration that replacements need, or still have it afterwards. */
+    private Optional<Result> planServersAroundReplacements(
+            PreviousConfiguration previous, List<ServerChange> changes, List<ServerName> lost) {
+        var replacements = new ReplacementConfiguration(target, input.snapshot());
+        if (!replacements.areDue() && !intermediate.hideStreams()) {
+            return Optional.empty();
+        }
+        var all = new TreeSet<>(Lists.concat(ServerModel.names(target.backbone().servers()), undeclaredServers()));
+        List<ServerName> servers = Lists.without(List.copyOf(all), Lists.without(lost, standIns));
+        List<ServerName> changing = changes.stream()
+                .filter(change -> change.effect() != Effect.NONE)
+                .map(ServerChange::name)
+                .toList();
+        Function<List<ServerName>, Result> planFromDeclared = declared -> new ChangePlanner(
+                        comparison,
+                        forecast.with(replacements.find().map(input::with).orElse(input)),
+                        replacements.find().map(found -> found.applyTo(target)).orElse(target),
+                        hosting,
+                        installed,
+                        intermediate.withDeclared(declared))
+                .planChange(previous, ChangeScope.of(servers), Restarts.AS_NEEDED, lost);
+        Result result = planFromDeclared.apply(Lists.without(servers, changing));
+        if (!changesServers(result)
+                && replacements.find().isPresent()
+                && !(result.plan() instanceof PlanResult.Refused)) {
+            // An interrupted run has hidden the streams. With that stage, the one that ends it is known to be a reload.
+            result = planFromDeclared.apply(servers);
+        }
+        if (result.plan() instanceof PlanResult.Planned planned && changesServers(result)) {
+            return Optional.of(replacements
+                    .findRefusalAfter(forecast.after(planned.plan()))
+                    .map(this::resultOf)
+                    .orElse(result));
+        }
+        return Optional.of(result).filter(found -> found.plan() instanceof PlanResult.Refused);
+    }
+
+    private static boolean changesServers(Result result) {
+        return result.plan() instanceof PlanResult.Planned planned
+                && planned.plan().steps().stream()
+                        .anyMatch(step -> step.action().is(Trait.NEEDS_DRIVER));
     }
 
     /** An earlier stage may have given a server its compiled configuration, or the tags that alone differed. */

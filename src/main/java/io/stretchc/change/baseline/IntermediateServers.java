@@ -25,6 +25,8 @@ record IntermediateServers(ResolvedTopology declared, Map<ServerName, Intermedia
             IntermediateConfiguration configuration = plan.topology().intermediate();
             if (configuration != null && plan.scenario() instanceof Scenario.Converge change) {
                 servers = servers.after(new IntermediateStages.Stage(configuration, change.onlyServers()));
+            } else if (plan.topology().endsIntermediates()) {
+                servers = new IntermediateServers(declared, Map.of());
             }
         }
         return servers;
@@ -34,6 +36,18 @@ record IntermediateServers(ResolvedTopology declared, Map<ServerName, Intermedia
         var all = new HashMap<>(configurations);
         stage.servers().forEach(server -> all.put(server, stage.configuration()));
         return new IntermediateServers(declared, all);
+    }
+
+    /** Adds servers that are known to run their declared configurations, unless they have an intermediate one. */
+    IntermediateServers withDeclared(List<ServerName> servers) {
+        var all = new HashMap<>(configurations);
+        servers.forEach(server -> all.putIfAbsent(server, IntermediateConfiguration.NONE));
+        return new IntermediateServers(declared, all);
+    }
+
+    boolean hideStreams() {
+        return configurations.values().stream()
+                .anyMatch(configuration -> !configuration.hiddenStreams().isEmpty());
     }
 
     boolean contains(ServerName server) {

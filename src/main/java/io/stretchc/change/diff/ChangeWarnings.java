@@ -6,6 +6,8 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.HiddenStream;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -45,7 +47,8 @@ final class ChangeWarnings {
             ResolvedTopology after,
             List<ServerChange> servers,
             List<TopologyDiff.Accounts> accounts,
-            List<StreamChange> streams) {
+            List<StreamChange> streams,
+            List<HiddenStream> hidden) {
         MeasuredEffects effects = comparison.effectsOn(after);
         var collector = new ChangeWarnings();
         after.clusters()
@@ -55,7 +58,9 @@ final class ChangeWarnings {
         collector.checkClusterSettings(before, after);
         collector.checkMembership(servers);
         collector.checkStages(
-                new IntermediateStages(comparison, after, before, server -> Optional.empty()).derive(servers));
+                new IntermediateStages(comparison, after, before, server -> Optional.empty()).derive(servers),
+                after,
+                hidden);
         after.leafClusters()
                 .forEach(cluster -> collector.warnings.addAll(new StagedChanges(effects, cluster, servers).warnings()));
         collector.checkSharedAddresses(servers, after.backbone());
@@ -87,10 +92,16 @@ final class ChangeWarnings {
         return collector.warnings;
     }
 
-    private void checkStages(IntermediateStages.Result way) {
+    private void checkStages(IntermediateStages.Result way, ResolvedTopology after, List<HiddenStream> hidden) {
         way.obstacles().forEach(obstacle -> add(RefusedChange.of(obstacle)));
-        if (!way.stages().isEmpty()) {
-            add(new RouteWarning.StagesNeeded(way.stages()));
+        var stages = new ArrayList<>(way.stages());
+        if (!hidden.isEmpty()) {
+            stages.add(new IntermediateStages.Stage(
+                    IntermediateConfiguration.hiding(hidden),
+                    ServerModel.names(after.backbone().servers())));
+        }
+        if (!stages.isEmpty()) {
+            add(new RouteWarning.StagesNeeded(stages));
         }
     }
 

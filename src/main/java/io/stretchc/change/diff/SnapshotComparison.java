@@ -187,7 +187,7 @@ final class SnapshotComparison {
                     compiled,
                     fingerprints,
                     settings,
-                    () -> lacksOnlyAccounts(state, reported, compiled, source));
+                    () -> lacksOnlyWhatReloads(state, reported, compiled, source));
         } else if (runningDigest.equals(
                 source.withText(withoutRoutes(routes, source.text())).digest())) {
             SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
@@ -226,15 +226,14 @@ final class SnapshotComparison {
         }
     }
 
-    private static boolean lacksOnlyAccounts(
+    private static boolean lacksOnlyWhatReloads(
             ServerState state, ServerConf reported, TargetConfiguration compiled, Source source) {
         var missing = new TreeSet<>(compiled.settings().block("accounts").keySet());
         missing.removeAll(reported.settings().block("accounts").keySet());
-        return !missing.isEmpty()
-                && state.live()
-                        .loadedFiles()
-                        .tags()
-                        .contains(FingerprintWriter.startupTagWithout(source.accounts(), missing));
+        return state.live()
+                .loadedFiles()
+                .tags()
+                .contains(FingerprintWriter.startupTagWithout(source.accounts(), missing));
     }
 
     /** Rendering the chart takes seconds with thousands of accounts, so it waits until a digest needs explaining. */

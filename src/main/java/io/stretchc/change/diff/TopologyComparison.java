@@ -7,6 +7,7 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.HiddenStream;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.importer.ServerConf;
@@ -67,10 +68,11 @@ public record TopologyComparison(
             }
         }
         List<StreamChange> streams = new StreamComparison(before, after, snapshot).streams();
-        var warnings = new ArrayList<>(ChangeWarnings.of(this, before, after, servers, accounts, streams));
-        new ForeseenRefusals(before, after, snapshot)
-                .find()
-                .forEach(refusal -> warnings.add(RefusedChange.of(refusal)));
+        var foreseen = new ForeseenRefusals(before, after, snapshot);
+        List<ForeseenRefusals.Foreseen> refusals = foreseen.find();
+        List<HiddenStream> hidden = refusals.isEmpty() ? foreseen.hiddenStreams() : List.of();
+        var warnings = new ArrayList<>(ChangeWarnings.of(this, before, after, servers, accounts, streams, hidden));
+        refusals.forEach(refusal -> warnings.add(RefusedChange.of(refusal)));
         SurvivalTable survivalBefore = survival.apply(before);
         SurvivalTable survivalAfter = survival.apply(after);
         warnings.addAll(ToleranceComparison.warnings(survivalBefore, survivalAfter));

@@ -6,6 +6,7 @@ import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.conf.Fingerprints.Part;
+import io.stretchc.compiler.resolve.HiddenStream;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.JsonResult;
 import java.util.Collection;
@@ -33,6 +34,7 @@ public final class FingerprintWriter {
     /** The settings of an account, and of the global one, that every version applies to its clients in a reload. */
     private static final List<String> RELOADED = List.of("users", "default_permissions", "jetstream");
 
+    private static final String MAPPINGS = "mappings";
     private static final String ROUTES_START = "\n  routes: [\n";
     private static final String ROUTES_END = "  ]\n";
 
@@ -55,10 +57,10 @@ public final class FingerprintWriter {
 
     /**
      * Returns the tag of {@link Part#STARTUP} that servers have if they only lack some accounts, which need no new
-     * variables.
+     * variables, and the mappings that hide streams.
      */
     public static String startupTagWithout(String accounts, Collection<String> missing) {
-        return startupTag(ConfNormalizer.normalize(SettingChanges.read(accounts, "")), missing);
+        return startupTag(withoutHiding(ConfNormalizer.normalize(SettingChanges.read(accounts, ""))), missing);
     }
 
     private static String startupTag(ConfBlock settings, Collection<String> omittedAccounts) {
@@ -104,11 +106,24 @@ public final class FingerprintWriter {
     private static ConfBlock withoutReloaded(ConfBlock settings) {
         var accounts = new ConfBlock();
         settings.block("accounts").forEach((name, account) -> {
-            if (account instanceof ConfBlock block && !unreloadedOf(block).isEmpty()) {
-                accounts.put(name, unreloadedOf(block));
+            if (account instanceof ConfBlock block
+                    && !unreloadedOf(withoutHiding(block)).isEmpty()) {
+                accounts.put(name, unreloadedOf(withoutHiding(block)));
             }
         });
         return settings.with("accounts", accounts).with("authorization", unreloadedOf(settings.block("authorization")));
+    }
+
+    /** A reload adds and removes the mappings of a {@link HiddenStream}, but not the last ones of the global account. */
+    private static ConfBlock withoutHiding(ConfBlock account) {
+        var mappings = new ConfBlock();
+        mappings.putAll(account.block(MAPPINGS));
+        if (!mappings.entrySet().removeIf(mapping -> HiddenStream.isHiding(mapping.getKey(), mapping.getValue()))) {
+            return account;
+        }
+        ConfBlock rest = account.with(MAPPINGS, mappings);
+        rest.remove(MAPPINGS, new ConfBlock());
+        return rest;
     }
 
     private static ConfBlock unreloadedOf(ConfBlock account) {

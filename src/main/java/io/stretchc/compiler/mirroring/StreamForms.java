@@ -6,6 +6,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -63,6 +64,11 @@ public final class StreamForms {
     /** Returns the only subject of a parked stream. No client publishes to it. */
     public static String parkedSubject(String stream) {
         return "_stretchc.parked." + stream;
+    }
+
+    /** Returns whether a replacement has parked a stream with these subjects and keys of metadata. */
+    public static boolean isParkedOrigin(String stream, List<String> subjects, Set<String> metadata) {
+        return subjects.equals(List.of(parkedSubject(stream))) && metadata.contains(PARKED_INPUT_KEY);
     }
 
     /** Returns the stream with its subjects stated, so that an update restores them. */

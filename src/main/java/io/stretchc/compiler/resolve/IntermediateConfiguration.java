@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param routes the addresses that each server lists as routes; empty for the declared ones
  * @param routeTls null for the declared TLS of the routes
  * @param newAccounts the accounts that neither import nor are imported from yet
+ * @param hiddenStreams those that clients cannot reach while they are replaced
  */
 public record IntermediateConfiguration(
         @JsonProperty("previous_route_credentials") @Stored(optional = true) @Nullable
@@ -30,7 +31,10 @@ public record IntermediateConfiguration(
         RouteTls routeTls,
 
         @JsonProperty("new_accounts") @Stored(optional = true)
-        List<String> newAccounts) {
+        List<String> newAccounts,
+
+        @JsonProperty("hidden_streams") @Stored(optional = true)
+        List<HiddenStream> hiddenStreams) {
     /** The topology as it is declared, which the stages after an intermediate one return to. */
     public static final IntermediateConfiguration NONE = withoutImportsOf(List.of());
 
@@ -39,17 +43,22 @@ public record IntermediateConfiguration(
     /** Returns the configuration in which servers require the declared credentials, and dial some with others. */
     public static IntermediateConfiguration withPreviousCredentials(
             PreviousRouteCredentials previous, List<Route> routes, @Nullable RouteTls tls) {
-        return new IntermediateConfiguration(previous, routes, tls, List.of());
+        return new IntermediateConfiguration(previous, routes, tls, List.of(), List.of());
     }
 
     /** Returns the configuration in which routes have their declared credentials. */
     public static IntermediateConfiguration withRoutes(List<Route> routes, @Nullable RouteTls tls) {
-        return new IntermediateConfiguration(null, routes, tls, List.of());
+        return new IntermediateConfiguration(null, routes, tls, List.of(), List.of());
     }
 
     /** Returns the configuration in which new accounts are not connected to any other. */
     public static IntermediateConfiguration withoutImportsOf(List<String> accounts) {
-        return new IntermediateConfiguration(null, List.of(), null, accounts);
+        return new IntermediateConfiguration(null, List.of(), null, accounts, List.of());
+    }
+
+    /** Returns the configuration in which streams are replaced. */
+    public static IntermediateConfiguration hiding(List<HiddenStream> streams) {
+        return new IntermediateConfiguration(null, List.of(), null, List.of(), streams);
     }
 
     /** An address in the list of routes. */
@@ -121,7 +130,10 @@ public record IntermediateConfiguration(
         return new ResolvedTopology(
                 topology.source(),
                 changed.withAccess(new Access(
-                        access.accounts().stream().map(this::withImports).toList(),
+                        access.accounts().stream()
+                                .map(this::withImports)
+                                .map(account -> HiddenStream.hide(hiddenStreams, account, cluster.domain()))
+                                .toList(),
                         access.hubs(),
                         access.operator(),
                         access.noAuthUser())),
@@ -164,6 +176,9 @@ public record IntermediateConfiguration(
         }
         if (!newAccounts.isEmpty()) {
             parts.add("without imports to or from new accounts");
+        }
+        if (!hiddenStreams.isEmpty()) {
+            parts.add("with the replaced streams hidden from clients");
         }
         return String.join(" and ", parts);
     }

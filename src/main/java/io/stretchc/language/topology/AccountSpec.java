@@ -82,6 +82,10 @@ public record AccountSpec(
         return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, others, mappings, extra);
     }
 
+    public AccountSpec withMappings(List<Mapping> others) {
+        return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, imports, others, extra);
+    }
+
     /**
      * One destination of a subject mapping.
      *

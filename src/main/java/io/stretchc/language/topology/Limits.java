@@ -20,4 +20,9 @@ public record Limits(
                 ServerSettings.ownOrInherited(maxPayload, base.maxPayload),
                 ServerSettings.ownOrInherited(maxPending, base.maxPending));
     }
+
+    /** Returns the limit of {@code file} or {@code memory} storage; 0 if none is set. */
+    public long storage(String storage) {
+        return Bytes.limitOrZero(storage.equals("memory") ? maxMemoryStore : maxFileStore);
+    }
 }

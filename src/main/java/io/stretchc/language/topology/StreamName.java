@@ -5,6 +5,10 @@ import java.util.List;
 
 /** The name of a stream, unique within its account. */
 public record StreamName(@JsonValue String text) {
+    public boolean isKeyValueBucket() {
+        return text.startsWith("KV_");
+    }
+
     public boolean isObjectStore() {
         return text.startsWith("OBJ_");
     }
@@ -17,7 +21,7 @@ public record StreamName(@JsonValue String text) {
     /** Returns the subjects that clients expect of a key-value or object bucket with this name; none for others. */
     public List<String> bucketSubjects() {
         String bucket = bucketName();
-        if (text.startsWith("KV_")) {
+        if (isKeyValueBucket()) {
             return List.of("$KV." + bucket + ".>");
         }
         if (isObjectStore()) {

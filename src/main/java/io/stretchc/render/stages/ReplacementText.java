@@ -33,6 +33,17 @@ record ReplacementText(StreamReplacement replacement) {
                 move == null
                         ? List.of(describeWriters(), describeReaders())
                         : new MoveText(replacement, move).sentences(estimateSeconds()));
+        if (replacement.idWaitSeconds() > 0) {
+            sentences.add(Messages.format("""
+                    The copy first runs beside it for up to %s s, to learn the IDs of the messages that its consumers remove. \
+                    The ID of one that was removed earlier is forgotten.""", replacement.idWaitSeconds()));
+        }
+        if (!replacement.hiddenStreams().isEmpty()) {
+            sentences.add(Messages.format("""
+                    From the stage before this one to the stage after it, for an estimated %s s, requests to read, describe, \
+                    change or purge it, or to create or delete a consumer, get "no responders". So no client sees an \
+                    incomplete copy.""", 2 * estimateSeconds() + replacement.idWaitSeconds()));
+        }
         sentences.add(
                 "A message that was acknowledged out of order may be delivered again. Ephemeral consumers are deleted.");
         if (replacement.makesWorkQueue()) {
@@ -64,8 +75,7 @@ record ReplacementText(StreamReplacement replacement) {
     private String describeReaders() {
         return replacement.keepsName()
                 ? Messages.format("""
-                        Readers wait while the messages are copied back, for an estimated %s s, and must then subscribe again. \
-                        Meanwhile, a client that gets, deletes or purges messages finds only those that are copied.""", estimateSeconds())
+                        Readers wait while the messages are copied back, for an estimated %s s, and must then subscribe again.""", estimateSeconds())
                 : Messages.format(
                         "Readers wait for some seconds, and must then use the name `%s`.",
                         replacement.stream().name());

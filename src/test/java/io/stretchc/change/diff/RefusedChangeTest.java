@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.status.ClusterFixture;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,15 +57,22 @@ final class RefusedChangeTest {
             A, deny_delete: true            | A, deny_delete: false                    |
             A, consumers: [{ name: c }]     | A, retention: workqueue                  |
             A, deny_delete: true            | A                                        | state the new value
-            A, retention: workqueue         | A                                        | it removes acknowledged messages
-            A, retention: interest          | B, renamed_from: A                       | it removes acknowledged messages
+            A, retention: workqueue         | A                                        |
+            A, retention: interest          | B, renamed_from: A                       |
+            A, retention: workqueue, consumers: [{ name: c, inactive_threshold: 1h }] | B, renamed_from: A | if that expired
+            A, retention: workqueue, consumers: [{ name: c, replicas: 1 }] | A, retention: interest | as many replicas
+            A, retention: workqueue, max_msgs: 500 | B, renamed_from: A                | would then discard pending ones
             A, no_ack: true                 | B, renamed_from: A                       | get no acknowledgements
             A; M, mirror: { name: A }       | A, storage: memory; M, mirror: { name: A } | stream `APP/M` copies it
             A; S, sources: [{ name: A }]    | B, renamed_from: A                       | stream `APP/S` copies it
             A; S, sources: [{ name: A }]    | A; T, renamed_from: S, sources: [{ name: A }] | a stream with `sources`
             A, subjects: [a]                | A, subjects: [a]; B, renamed_from: A     | also declares it as `APP/A`
             A, consumers: [{ name: c }, { name: d }] | A, retention: workqueue         | cannot have consumer `d`
-            KV_A, subjects: ["$KV.A.>"]     | KV_A, subjects: ["$KV.A.>"], storage: memory | outdated values
+            KV_A, subjects: ["$KV.A.>"]     | KV_A, subjects: ["$KV.A.>"], storage: memory |
+            KV_A, subjects: ["$KV.A.>"]     | KV_B, subjects: ["$KV.B.>"], renamed_from: KV_A |
+            KV_A, subjects: ["$KV.A.>"]     | B, renamed_from: KV_A                    | different kinds of subjects
+            KV_A, subjects: ["$KV.A.>"], consumers: [{ name: c, filter_subject: $KV.A.k }] | KV_B, subjects: ["$KV.B.>"], renamed_from: KV_A | has its present name
+            OBJ_A, subjects: ["$O.A.>"]     | OBJ_B, subjects: ["$O.B.>"], renamed_from: OBJ_A | has the name of its bucket
             """)
     void aStreamIsReplacedUnlessThatIsUnsafe(String before, String after, @Nullable String reason) {
         TopologyDiff diff = Diffs.of(
@@ -81,6 +89,29 @@ final class RefusedChangeTest {
         } else {
             assertThat(refusals(diff)).isNotEmpty().allMatch(text -> text.contains(reason));
         }
+    }
+
+    @Test
+    void onlyANewNameNeedsNoControlOverTheConfiguration() {
+        UnaryOperator<String> adopted = streams ->
+                withStreams(streams).replace("2.10.27", "2.15.4") + "  - { code: IV108, reason: Adopted. }\n";
+
+        assertThat(refusals(Diffs.of(adopted.apply("A"), adopted.apply("A, storage: memory"), null)))
+                .singleElement()
+                .asString()
+                .contains("clients would use its incomplete copy");
+        assertThat(refusals(Diffs.of(adopted.apply("A"), adopted.apply("B, storage: memory, renamed_from: A"), null)))
+                .isEmpty();
+    }
+
+    @Test
+    void theStageThatHidesAStreamIsListed() {
+        TopologyDiff diff = Diffs.of(
+                withStreams("A").replace("2.10.27", "2.15.4"),
+                withStreams("A, storage: memory").replace("2.10.27", "2.15.4"),
+                null);
+
+        assertThat(diff.warnings()).extracting(Warning::text).anyMatch(text -> text.contains("hidden from clients"));
     }
 
     @Test

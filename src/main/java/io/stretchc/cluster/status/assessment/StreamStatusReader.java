@@ -150,8 +150,10 @@ record StreamStatusReader(CheckContext context) {
     }
 
     private static boolean isParkedByReplacement(StreamState stream) {
-        return stream.config().subjects().equals(List.of(StreamForms.parkedSubject(stream.name())))
-                && stream.config().parsed().metadata().containsKey(StreamForms.PARKED_INPUT_KEY);
+        return StreamForms.isParkedOrigin(
+                stream.name(),
+                stream.config().subjects(),
+                stream.config().parsed().metadata().keySet());
     }
 
     private int configuredReplicas(Key key, @Nullable StreamState stream) {

@@ -12,6 +12,7 @@ import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.HiddenStream;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -56,6 +57,7 @@ public final class ForeseenRefusals {
     private final Map<StreamId, StreamSpec> earlier = new LinkedHashMap<>();
     private final Map<StreamId, StreamState> existing = new LinkedHashMap<>();
     private final MirrorDirect mirrorDirect;
+    private final List<HiddenStream> hiddenStreams;
 
     /**
      * Prepares the search.
@@ -75,6 +77,15 @@ public final class ForeseenRefusals {
                     .forEach(stream -> existing.put(StreamId.of(stream), stream));
         }
         mirrorDirect = new MirrorDirect(id -> Optional.ofNullable(existing.get(id)), new DeclaredStreamIndex(after));
+        hiddenStreams = after.source().streams().stream()
+                .flatMap(spec -> findReplacement(spec).stream())
+                .flatMap(pending -> pending.replacement().hiddenStreams().stream())
+                .toList();
+    }
+
+    /** Returns the streams that the servers hide from clients while they are replaced. */
+    public List<HiddenStream> hiddenStreams() {
+        return hiddenStreams;
     }
 
     public List<Foreseen> find() {
@@ -114,14 +125,17 @@ public final class ForeseenRefusals {
         return found;
     }
 
+    private Optional<PendingReplacement> findReplacement(StreamSpec spec) {
+        return PendingReplacement.find(spec, id -> Optional.ofNullable(existing.get(id)), version);
+    }
+
     /** Gives the other rules the streams as they are after their replacements, and returns why those cannot be made. */
     private List<Foreseen> replaceStreams() {
         var rules = new ReplacementRules(after, List.copyOf(existing.values()), version);
         var refusals = new ArrayList<Foreseen>();
         var replacements = new ArrayList<PendingReplacement>();
         for (StreamSpec spec : after.source().streams()) {
-            Optional<PendingReplacement> pending =
-                    PendingReplacement.find(spec, id -> Optional.ofNullable(existing.get(id)), version);
+            Optional<PendingReplacement> pending = findReplacement(spec);
             pending.flatMap(rules::findRefusal)
                     .ifPresentOrElse(
                             refusal -> refusals.add(new Foreseen(StreamId.of(spec), refusal)),

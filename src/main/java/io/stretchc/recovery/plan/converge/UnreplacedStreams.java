@@ -34,7 +34,8 @@ public record UnreplacedStreams(PlanInput input) {
         return new PlanResult.Refused(Stream.concat(unrelated, own.stream()).toList());
     }
 
-    private static Refusal refuseWithoutStage(PendingReplacement pending) {
+    /** Returns the refusal that only the stage of a replacement lifts. */
+    public static Refusal refuseWithoutStage(PendingReplacement pending) {
         return new Refusal(
                 Refusal.Reason.UNSUPPORTED_CHANGE,
                 ReplacementRules.describeNeed(pending.replacement())

@@ -3,7 +3,6 @@ package io.stretchc.recovery.plan.limits;
 import io.stretchc.cluster.snapshot.ServerLimits;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -78,8 +77,7 @@ final class ProjectedLimits {
     static long declaredStorage(PlanningContext context, ServerName server, String storage) {
         return context.model(server)
                 .map(ServerModel::limits)
-                .map(limits ->
-                        Bytes.limitOrZero(storage.equals("memory") ? limits.maxMemoryStore() : limits.maxFileStore()))
+                .map(limits -> limits.storage(storage))
                 .orElse(0L);
     }
 }

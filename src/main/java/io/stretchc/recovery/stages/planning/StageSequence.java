@@ -4,6 +4,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.converge.UnreplacedStreams;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.stages.Stage;
@@ -65,7 +66,7 @@ public record StageSequence(List<Stage> stages, PlanResult.@Nullable Refused ref
         while (true) {
             var replacer = new ReplacementPlanner(
                     forecast.input().topology(), forecast.input().snapshot());
-            List<PendingReplacement> replacements = needsUnsupportedChange(result) ? replacer.findAll() : List.of();
+            List<PendingReplacement> replacements = findDue(replacer, result);
             if (!replacements.isEmpty()) {
                 List<Refusal> refusals = replacements.stream()
                         .flatMap(pending -> replacer.findRefusal(pending).stream())
@@ -78,8 +79,8 @@ public record StageSequence(List<Stage> stages, PlanResult.@Nullable Refused ref
             }
             replacements.forEach(pending -> stages.add(Stage.replacingAfter(stages, pending.replacement())));
             if (!(result instanceof PlanResult.Planned planned)) {
-                if (!replacements.isEmpty()) {
-                    stages.add(Stage.after(stages, null)); // nats-server chooses the servers and the leader of a copy.
+                if (leavesCopiesUnplaced(stages)) {
+                    stages.add(Stage.after(stages, null));
                 }
                 return new StageSequence(stages, null);
             }
@@ -97,10 +98,24 @@ public record StageSequence(List<Stage> stages, PlanResult.@Nullable Refused ref
         }
     }
 
-    private static boolean needsUnsupportedChange(PlanResult result) {
-        return result instanceof PlanResult.Refused refused
-                && refused.reasons().stream()
-                        .anyMatch(refusal -> refusal.reason() == Refusal.Reason.UNSUPPORTED_CHANGE);
+    /** The replacements are due when the change waits for nothing else, such as the configuration that they need. */
+    private static List<PendingReplacement> findDue(ReplacementPlanner replacer, PlanResult result) {
+        if (!(result instanceof PlanResult.Refused refused)) {
+            return List.of();
+        }
+        List<PendingReplacement> all = replacer.findAll();
+        return all.stream().map(UnreplacedStreams::refuseWithoutStage).anyMatch(refused.reasons()::contains)
+                ? all
+                : List.of();
+    }
+
+    /** nats-server chooses the servers and the leader of a copy. A change of the whole topology corrects that too. */
+    private static boolean leavesCopiesUnplaced(List<Stage> stages) {
+        return stages.stream()
+                .filter(stage -> stage.plan() == null || stage.plan().scenario().changesEntireTopology())
+                .reduce((earlier, later) -> later)
+                .filter(stage -> stage.plan() == null)
+                .isPresent();
     }
 
     public List<Plan> plans() {

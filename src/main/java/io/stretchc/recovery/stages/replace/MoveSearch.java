@@ -65,6 +65,10 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
                 isThroughTemporary
                         ? PendingReplacement.findRestartedConsumers(source, version)
                         : findUnarchivedConsumers(source),
+                PendingReplacement.formOf(source).isWorkQueue(),
+                isThroughTemporary
+                        ? PendingReplacement.formOf(source).observationOfIds().toSeconds()
+                        : 0,
                 new AccountMove(
                         origin.account(), isThroughTemporary, findHold(source).toSeconds()));
         return Optional.of(new PendingReplacement(replacement, source, parts));

@@ -84,6 +84,8 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
                 source.get().maxOverReplicas(StreamState.Replica::messages),
                 source.get().bytes(),
                 findRestartedConsumers(source.get(), version),
+                formOf(source.get()).isWorkQueue(),
+                formOf(source.get()).observationOfIds().toSeconds(),
                 null);
         return Optional.of(new PendingReplacement(replacement, source.get(), parts));
     }
@@ -109,7 +111,8 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
         if (!source.config().isKnown()) {
             return List.of();
         }
-        List<StreamSettingChange> all = StreamEdit.changes(source.config().json(), declared, List.of());
+        List<StreamSettingChange> all =
+                StreamEdit.changes(formOf(source).withOwnRetention().json(), declared, List.of());
         Predicate<StreamSettingChange> isImmutable =
                 change -> change.details().stream().anyMatch(detail -> isNeededFor(detail, version));
         if (all.stream().noneMatch(isImmutable)) {
@@ -124,9 +127,17 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
     }
 
     static List<String> findRestartedConsumers(StreamState source, ServerVersion version) {
-        return source.consumers().stream()
-                .filter(consumer -> consumer.durable() && new ConsumerStart(version).changesPolicy(consumer.json()))
+        return findCopiedConsumers(source).stream()
+                .filter(consumer ->
+                        !formOf(source).isWorkQueue() && new ConsumerStart(version).changesPolicy(consumer.json()))
                 .map(ConsumerState::name)
+                .toList();
+    }
+
+    static List<ConsumerState> findCopiedConsumers(StreamState source) {
+        return source.consumers().stream()
+                .filter(consumer ->
+                        consumer.durable() && !ReplacementForm.isInternalConsumer(consumer.name(), consumer.json()))
                 .toList();
     }
 
@@ -160,8 +171,7 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
                 settings.path("storage").asText(),
                 settings.path("retention").asText(),
                 json);
-        List<ConsumerState> consumers = source.consumers().stream()
-                .filter(ConsumerState::durable)
+        List<ConsumerState> consumers = findCopiedConsumers(source).stream()
                 .map(consumer -> consumer.createdAt(null).inRaftGroup(null))
                 .toList();
         var live = new StreamState.Live(source.live().leader(), source.live().replicas());

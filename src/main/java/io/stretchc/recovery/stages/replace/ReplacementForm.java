@@ -2,11 +2,14 @@ package io.stretchc.recovery.stages.replace;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.platform.json.JsonText;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,7 +22,17 @@ import java.util.stream.Stream;
  * @param json the configuration in the JetStream API
  */
 public record ReplacementForm(String json) {
+    /** The paused consumer that keeps the jobs of a work queue from being consumed by its copy. */
+    public static final String KEEPER = "stretchc_keeper";
+
+    /** The default duplicate window. A replacement does not wait longer for the IDs of removed messages to expire. */
+    private static final Duration MAX_OBSERVATION_OF_IDS = Duration.ofMinutes(2);
+
+    private static final String TEMPORARY_PREFIX = "STRETCHC_REPLACING_";
     private static final String METADATA = "metadata";
+    private static final String RETENTION = "retention";
+    private static final String LIMITS = "limits";
+    private static final String RETENTION_KEY = "stretchc.retention";
     private static final String SUBJECTS = "subjects";
     private static final String DUPLICATE_WINDOW = "duplicate_window";
     private static final String ORIGIN_KEY = "stretchc.replaces";
@@ -36,7 +49,18 @@ public record ReplacementForm(String json) {
 
     /** Returns the name of the stream that takes the writes while a stream is replaced under its own name. */
     public static String temporaryName(String stream) {
-        return "STRETCHC_REPLACING_" + stream;
+        return TEMPORARY_PREFIX + stream;
+    }
+
+    /** Returns the name that clients know, for a temporary stream too. */
+    static String nameInUse(String stream) {
+        return stream.startsWith(TEMPORARY_PREFIX) ? stream.substring(TEMPORARY_PREFIX.length()) : stream;
+    }
+
+    /** Returns whether a consumer serves a mirror, a source or a replacement, and no application. */
+    public static boolean isInternalConsumer(String name, String config) {
+        return name.equals(KEEPER)
+                || JsonText.parseOrMissing(config).path("sourcing").asBoolean();
     }
 
     public String name() {
@@ -51,8 +75,29 @@ public record ReplacementForm(String json) {
         return JsonText.texts(tree().path(SUBJECTS)).equals(List.of(StreamForms.parkedSubject(name())));
     }
 
+    /** Returns whether it is a work queue, or stands for one. */
     public boolean isWorkQueue() {
-        return tree().path("retention").asText().equals("workqueue");
+        return retention().equals("workqueue");
+    }
+
+    /** Returns whether it removes acknowledged messages, or stands for a stream that does. */
+    public boolean removesAcknowledged() {
+        return !retention().equals(LIMITS);
+    }
+
+    private String retention() {
+        return findMark(RETENTION_KEY).orElse(tree().path(RETENTION).asText(LIMITS));
+    }
+
+    public Duration duplicateWindow() {
+        return Duration.ofNanos(tree().path(DUPLICATE_WINDOW).asLong());
+    }
+
+    /** Returns for how long its copy must have seen every message to know the IDs of those that it has removed. */
+    public Duration observationOfIds() {
+        return removesAcknowledged()
+                ? Collections.min(List.of(duplicateWindow(), MAX_OBSERVATION_OF_IDS))
+                : Duration.ZERO;
     }
 
     /** Returns whether clients can write to it. */
@@ -71,7 +116,10 @@ public record ReplacementForm(String json) {
 
     /** Returns whether it is an origin that a replacement has parked. */
     public boolean isParkedOrigin() {
-        return isParked() && findMark(INPUT_KEY).isPresent();
+        return StreamForms.isParkedOrigin(
+                name(),
+                JsonText.texts(tree().path(SUBJECTS)),
+                ParsedStreamConfig.parse(json).metadata().keySet());
     }
 
     /** Returns the sequence up to which a parked origin and its promoted copy were compared. */
@@ -125,18 +173,55 @@ public record ReplacementForm(String json) {
         return new ReplacementForm(StreamEdit.apply(json, List.of(StreamEdit.sealing())));
     }
 
-    /** Returns the open form of a copy of this stream. */
+    /**
+     * Returns the open form of a copy of this stream. A temporary stream keeps its messages until they are copied back, and an
+     * interest stream until it has its consumers.
+     */
     public ReplacementForm copyAs(String copy, List<StreamSettingChange> changes) {
-        ObjectNode config = new ReplacementForm(StreamEdit.apply(restored().json, changes)).tree();
+        var changed = new ReplacementForm(StreamEdit.apply(restored().withOwnRetention().json, changes));
+        ObjectNode config = changed.tree();
         config.withObjectProperty(METADATA).put(ORIGIN_KEY, name()).remove(List.of(INPUT_KEY, END_KEY));
+        if (changed.removesAcknowledged() && (copy.startsWith(TEMPORARY_PREFIX) || !changed.isWorkQueue())) {
+            config.put(RETENTION, LIMITS).withObjectProperty(METADATA).put(RETENTION_KEY, changed.retention());
+        }
+        BucketRename.between(name(), copy)
+                .ifPresent(rename -> config.putArray(SUBJECTS).add(rename.newSubjects()));
         return of(config.put("name", copy));
     }
 
-    /** Returns the form in which an open copy begins. */
-    public ReplacementForm asMirror() {
-        ObjectNode config = tree().remove(ONLY_WHEN_OPEN).without(DUPLICATE_WINDOW);
-        config.putObject(StreamRequest.MIRROR).put("name", findOrigin().orElseThrow());
+    /** Returns the form with the retention that it stands for. */
+    public ReplacementForm withOwnRetention() {
+        if (findMark(RETENTION_KEY).isEmpty()) {
+            return this;
+        }
+        ObjectNode config = tree().put(RETENTION, retention());
+        config.withObjectProperty(METADATA).remove(RETENTION_KEY);
         return of(config);
+    }
+
+    /**
+     * Returns the form in which an open copy begins. It has the messages that its origin has removed meanwhile, so it does not
+     * count them.
+     *
+     * @param filters the subjects that it reads; none for all
+     */
+    public ReplacementForm asMirror(ReplacementForm origin, List<String> filters) {
+        ObjectNode config = tree().remove(ONLY_WHEN_OPEN).without(DUPLICATE_WINDOW);
+        if (origin.removesAcknowledged()) {
+            config.remove(List.of("max_msgs", "max_msgs_per_subject"));
+        }
+        ObjectNode mirror = config.putObject(StreamRequest.MIRROR).put("name", origin.name());
+        filters.forEach(filter -> addTransform(mirror, filter, ""));
+        BucketRename.between(origin.name(), name())
+                .ifPresent(rename -> addTransform(mirror, rename.formerSubjects(), rename.newSubjects()));
+        return of(config);
+    }
+
+    private static void addTransform(ObjectNode mirror, String source, String destination) {
+        mirror.withArrayProperty("subject_transforms")
+                .addObject()
+                .put("src", source)
+                .put("dest", destination);
     }
 
     /** Returns the parked form of an open copy, in which its message IDs can be registered. */
@@ -147,7 +232,7 @@ public record ReplacementForm(String json) {
 
     /** Returns the form of a copy whose replacement is complete. */
     public ReplacementForm finished() {
-        ObjectNode config = tree();
+        ObjectNode config = withOwnRetention().tree();
         config.withObjectProperty(METADATA).remove(ORIGIN_KEY);
         return of(config);
     }

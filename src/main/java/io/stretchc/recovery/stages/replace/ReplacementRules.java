@@ -1,6 +1,5 @@
 package io.stretchc.recovery.stages.replace;
 
-import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -17,7 +16,6 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +38,9 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
     private static final List<String> NOT_COPIED =
             List.of("mirror", "sources", "sealed", "first_seq", "allow_msg_counter", "allow_msg_schedules");
 
+    /** The {@code max_ack_pending} of the consumer through which a mirror reads a work queue or an interest stream (2.15.4). */
+    private static final int UNACKNOWLEDGED_BY_MIRROR = 1000;
+
     record Obstacle(String cause, String remedy) {}
 
     public Optional<Refusal> findRefusal(PendingReplacement pending) {
@@ -49,9 +50,11 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         StreamReplacement replacement = pending.replacement();
         return findInCluster()
                 .or(() -> new MoveRules(topology, existing, version).findObstacle(pending))
+                .or(() -> findUnhidden(replacement))
                 .or(() -> findInNames(pending))
+                .or(() -> findInBucket(pending))
                 .or(() -> findInSettings(pending))
-                .or(() -> findUnfitConsumer(pending))
+                .or(() -> new CopiedConsumerRules(pending).findObstacle())
                 .or(() -> findDependent(pending))
                 .map(obstacle ->
                         refuse(Refusal.Reason.UNSUPPORTED_CHANGE, replacement, obstacle.cause(), obstacle.remedy()));
@@ -96,17 +99,52 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         return Optional.empty();
     }
 
+    private Optional<Obstacle> findUnhidden(StreamReplacement replacement) {
+        if (replacement.hiddenStreams().isEmpty()) {
+            return Optional.empty();
+        }
+        String cause = "clients would use its incomplete copy: hiding it needs mappings in its account, and ";
+        String remedy = replacement.isBucket() || replacement.isWorkQueue() || replacement.move() != null
+                ? REVERT
+                : "Give it a new name too, with `renamed_from`. That needs no mappings.";
+        if (topology.backbone().access().operator() != null) {
+            return obstacle(cause + "in operator mode these are part of its JWT", remedy);
+        }
+        return topology.source().acceptsOtherConfigurations()
+                ? obstacle(cause + "the topology accepts other configurations than the compiled ones (IV108)", remedy)
+                : Optional.empty();
+    }
+
+    /** The name of a bucket is part of its subjects. */
+    private static Optional<Obstacle> findInBucket(PendingReplacement pending) {
+        var former = new StreamName(pending.replacement().origin().name());
+        var renamed = new StreamName(pending.replacement().stream().name());
+        if (former.bucketSubjects().equals(renamed.bucketSubjects())) {
+            return Optional.empty();
+        }
+        if (BucketRename.between(former.text(), renamed.text()).isEmpty()) {
+            return obstacle(
+                    former.isObjectStore() && renamed.isObjectStore()
+                            ? "the description of each object has the name of its bucket"
+                            : "streams, key-value buckets and object stores have different kinds of subjects",
+                    "Keep its name.");
+        }
+        var settings = new StreamSettings(pending.source().config().json());
+        boolean namesSubjects = settings.has("republish")
+                || settings.has("subject_transform")
+                || PendingReplacement.findCopiedConsumers(pending.source()).stream()
+                        .anyMatch(consumer -> !ConsumerSpec.filtersOf(new StreamSettings(consumer.json())::get)
+                                .isEmpty());
+        return namesSubjects
+                ? obstacle(
+                        "its `republish`, its `subject_transform` or the filter of a durable consumer has its present name",
+                        "Keep its name, or remove that with `nats stream edit` or `nats consumer rm`.")
+                : Optional.empty();
+    }
+
     private Optional<Obstacle> findInNames(PendingReplacement pending) {
         StreamReplacement replacement = pending.replacement();
         StreamId origin = replacement.origin();
-        if (replacement.usesMirror()
-                && Stream.of(origin, replacement.stream())
-                        .anyMatch(id ->
-                                !new StreamName(id.name()).bucketSubjects().isEmpty())) {
-            return obstacle("clients would read outdated values from the bucket while it is copied", """
-                    Revert the change in the topology. To change it anyway, declare a bucket with another name, copy the \
-                    values while no client writes, and then move the clients to it.""");
-        }
         if (replacement.keepsName()) {
             var temporary = new StreamId(origin.account(), ReplacementForm.temporaryName(origin.name()));
             return existing.stream()
@@ -155,45 +193,28 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         if (!pending.replacement().usesMirror()) {
             return Optional.empty();
         }
-        if (!config.hasLimitsRetention()) {
+        ParsedStreamConfig limits = config.parsed();
+        if (!config.hasLimitsRetention()
+                && !limits.discardsNew()
+                && limits.maxMessages() > 0
+                && limits.maxMessages() < pending.replacement().messages() + UNACKNOWLEDGED_BY_MIRROR) {
             return obstacle(
-                    "it removes acknowledged messages, whose IDs its copy could not recognize as duplicates", REVERT);
+                    Messages.format(
+                            "it keeps up to %s finished messages while it is copied, and `max_msgs` would then discard pending ones",
+                            UNACKNOWLEDGED_BY_MIRROR),
+                    "Give it more room with `nats stream edit --max-msgs`. The plan sets the declared limit afterwards.");
         }
-        if (pending.replacement().makesWorkQueue() && settings.has("deny_purge")) {
+        if (pending.replacement().makesWorkQueue()
+                && new StreamSettings(pending.result().json()).has("deny_purge")) {
             return obstacle(
                     "`deny_purge` would keep the acknowledged messages in the work queue",
-                    "Set `deny_purge: false` first.");
+                    "Set `deny_purge: false` in the same change.");
         }
         return StreamUpdateRules.incompatibilities(
                         config.json(), pending.replacement().changes())
                 .stream()
                 .findFirst()
                 .map(conflict -> new Obstacle(conflict, "Change that other setting first."));
-    }
-
-    /** In a work queue, each message has at most one consumer, which must acknowledge it. */
-    private static Optional<Obstacle> findUnfitConsumer(PendingReplacement pending) {
-        if (!pending.replacement().makesWorkQueue()) {
-            return Optional.empty();
-        }
-        var taken = new ArrayList<String>();
-        for (ConsumerState consumer : pending.source().consumers().stream()
-                .filter(ConsumerState::durable)
-                .toList()) {
-            var settings = new StreamSettings(consumer.json());
-            List<String> stated = ConsumerSpec.filtersOf(settings::get);
-            List<String> filters = stated.isEmpty() ? List.of(">") : stated;
-            if (!settings.get("ack_policy").asText().equals("explicit")
-                    || !ConsumerStart.deliversAll(ConsumerStart.withOriginalStart(consumer.json()))
-                    || filters.stream()
-                            .anyMatch(filter -> taken.stream().anyMatch(other -> Subjects.overlap(filter, other)))) {
-                return obstacle(Messages.format("a work queue cannot have consumer `%s`", consumer.name()), """
-                        Change or delete that consumer first. Each needs `ack_policy: explicit`, `deliver_policy: all`, and \
-                        subjects that no other has.""");
-            }
-            taken.addAll(filters);
-        }
-        return Optional.empty();
     }
 
     /** A stream in another account names its origin without the account, so the name alone counts there. */

@@ -3,6 +3,8 @@ package io.stretchc.recovery.stages.replace;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.resolve.HiddenStream;
+import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param stream the stream as the topology declares it
  * @param formerName null if it keeps its name and its account
  * @param restartedConsumers the durable consumers that get their position through another {@code deliver_policy}
+ * @param isWorkQueue whether it is one before the change
+ * @param idWaitSeconds for how long at most its copy must run beside it, to know the IDs of the messages that it has removed
  * @param move null if it stays in its account
  */
 public record StreamReplacement(
@@ -30,6 +34,11 @@ public record StreamReplacement(
 
         @JsonProperty("restarted_consumers") @Stored(optional = true)
         List<String> restartedConsumers,
+
+        @JsonProperty("work_queue") @Stored(optional = true) boolean isWorkQueue,
+
+        @JsonProperty("id_wait_seconds") @Stored(optional = true)
+        long idWaitSeconds,
 
         @JsonProperty("move") @Stored(optional = true) @Nullable
         AccountMove move) {
@@ -67,7 +76,31 @@ public record StreamReplacement(
     }
 
     public boolean makesWorkQueue() {
-        return changes.stream().anyMatch(change -> change.setting().equals(RETENTION));
+        return changes.stream()
+                .anyMatch(change ->
+                        change.setting().equals(RETENTION) && change.after().equals("\"workqueue\""));
+    }
+
+    public boolean isBucket() {
+        return !new StreamName(stream.name()).bucketSubjects().isEmpty();
+    }
+
+    /**
+     * Returns the names that clients must not use meanwhile. A copy is incomplete at first, a parked bucket has outdated values,
+     * and the copy of a work queue would consume the jobs of a worker that is deleted. Only a new name in the same account needs
+     * no such protection: no client has it yet.
+     */
+    public List<HiddenStream> hiddenStreams() {
+        if (!usesMirror()) {
+            return List.of();
+        }
+        boolean hidesOrigin = keepsName() || isBucket() || isWorkQueue;
+        Stream<StreamId> former = hidesOrigin ? Stream.of(origin()) : Stream.empty();
+        Stream<StreamId> later = hidesOrigin || move != null ? Stream.of(stream) : Stream.empty();
+        return Stream.concat(former, later)
+                .distinct()
+                .map(id -> new HiddenStream(id.account(), id.name()))
+                .toList();
     }
 
     /** Returns the changes for the temporary stream, which must keep its messages while they are copied back. */

@@ -56,7 +56,7 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
                     Refusal.Reason.TOO_FEW_SERVERS,
                     pending,
                     "too few running servers have the tags of its placement",
-                    "Start these servers, or end their drain with `stretchc plan --target SERVER TOPOLOGY`.");
+                    "Start these servers, or give further ones these tags in the same change.");
         }
         return Optional.empty();
     }
@@ -95,14 +95,15 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
         for (ServerState server : findCandidates(source)) {
             ServerState.Usage usage = server.live().usage();
             long needed = Math.max(usage.used(storage), reserved.getOrDefault(server.name(), 0L)) + copies * each;
-            if (usage.limit(storage) > 0 && needed > usage.limit(storage)) {
+            long limit = findLimit(server, storage);
+            if (limit > 0 && needed > limit) {
                 return refuse(
                         Refusal.Reason.INSUFFICIENT_STORAGE,
                         pending,
                         Messages.format(
                                 "server `%s` would need %s bytes of %s storage with the copy, and has %s",
-                                server.name(), needed, storage, usage.limit(storage)),
-                        "Free some storage, or raise the limit of the server and deploy that with `stretchc plan --target SERVER TOPOLOGY`.");
+                                server.name(), needed, storage, limit),
+                        "Free some storage, or raise the limit of the server in the same change.");
             }
         }
         Optional<String> inNewAccount = replacement.move() == null
@@ -124,12 +125,20 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
                 .map(account -> account.withUsageOf(staying))
                 .flatMap(account ->
                         account.explainExcessOfNewStreams(1, source.config().replicas(), storage, copies * each))
-                .flatMap(
-                        excess -> refuse(
-                                Refusal.Reason.ACCOUNT_LIMIT,
-                                pending,
-                                "its account has no room for the copy: " + excess,
-                                "Raise the limits of the account, and deploy them with `stretchc plan --target SERVER TOPOLOGY`."));
+                .flatMap(excess -> refuse(
+                        Refusal.Reason.ACCOUNT_LIMIT,
+                        pending,
+                        "its account has no room for the copy: " + excess,
+                        "Raise the limits of the account in the same change."));
+    }
+
+    /** The servers get their declared limits before any stream is replaced. */
+    private long findLimit(ServerState server, String storage) {
+        return topology.backbone()
+                .server(server.name())
+                .map(model -> model.limits().storage(storage))
+                .filter(declared -> declared > 0)
+                .orElse(server.live().usage().limit(storage));
     }
 
     private static Optional<Refusal> refuse(

@@ -1,21 +1,28 @@
 package io.stretchc.recovery.stages.replace.run;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
-import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /** The streams of one account, as a replacement reads and changes them. Each change passes the guard, and can be repeated. */
 public interface AccountStreams {
-    /** A stream as its leader reports it. */
-    record Reading(ReplacementForm form, long lastSequence, long bytes) {}
+    /**
+     * A stream as its leader reports it.
+     *
+     * @param lastTime that of its last sequence, even if that message is gone
+     * @param now by the clock of the leader
+     */
+    record Reading(ReplacementForm form, long lastSequence, long bytes, Instant lastTime, Instant now) {}
 
     /** A consumer as its leader reports it. */
     record ConsumerReading(SiteConsumer consumer, boolean isDurable, boolean awaitsAcknowledgements) {}
@@ -36,10 +43,16 @@ public interface AccountStreams {
     /** Returns whether a parked stream has this last sequence, and no message that it has yet to store. */
     boolean endsAt(String stream, long sequence) throws QueryFault;
 
+    RawStream messagesOf(String stream) throws QueryFault;
+
+    /** Returns the subjects on which a stream has messages, as many as one response lists. */
+    List<String> listSubjects(String stream) throws QueryFault;
+
     StoredSequences readSequences(String stream) throws QueryFault;
 
     /** Returns the first message in a range that a stream has, and that its copy lacks or has with other contents. */
-    OptionalLong findUncopied(String stream, StreamId copy, long first, long last) throws QueryFault;
+    OptionalLong findUncopied(String stream, RawStream copy, UnaryOperator<String> subjectInCopy, long first, long last)
+            throws QueryFault;
 
     /** Reads the message IDs of an origin ahead of their registration. */
     RecentIds readMessageIds(String copy, String origin) throws QueryFault;

@@ -44,7 +44,7 @@ record ConsumerHandover(AccountStreams origins, String origin, ReplacementSessio
             copyPositions();
             present = listDurableNames();
         } while (!copied.containsAll(present));
-        if (session.require(copy).form().isWorkQueue()) {
+        if (session.require(copy).form().isWorkQueue() && !isFromWorkQueue()) {
             removeAcknowledged();
         }
         for (AccountStreams.ConsumerReading unused : readDurable(session.streams(), copy)) {
@@ -64,6 +64,11 @@ record ConsumerHandover(AccountStreams origins, String origin, ReplacementSessio
                 () -> readOriginals().stream().anyMatch(AccountStreams.ConsumerReading::awaitsAcknowledgements)
                         ? Optional.of("messages await their acknowledgements")
                         : Optional.empty());
+    }
+
+    /** A work queue has only what its consumers still need, so they need no position. */
+    private boolean isFromWorkQueue() throws QueryFault {
+        return origins.find(origin).filter(found -> found.form().isWorkQueue()).isPresent();
     }
 
     /** A consumer of a work queue starts with the first message, so its position is what the queue has removed. */
@@ -88,10 +93,11 @@ record ConsumerHandover(AccountStreams origins, String origin, ReplacementSessio
     void copyPositionsOf(List<AccountStreams.ConsumerReading> originals) throws ApplyFailure, QueryFault {
         AccountStreams.Reading stream = session.require(copy);
         var start = new ConsumerStart(session.version());
+        boolean isFromWorkQueue = isFromWorkQueue();
         for (AccountStreams.ConsumerReading reading : originals) {
             SiteConsumer original = reading.consumer();
             long floor = Math.max(original.ackFloor().orElseThrow(), original.startSequence() - 1);
-            if (stream.form().isWorkQueue()) {
+            if (stream.form().isWorkQueue() || isFromWorkQueue) {
                 provide(
                         original.name(),
                         ConsumerStart.withOriginalStart(asCopy(original)),

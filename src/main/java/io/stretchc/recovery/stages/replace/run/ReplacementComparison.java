@@ -6,7 +6,7 @@ import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.stages.replace.BucketRename;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -50,10 +50,16 @@ final class ReplacementComparison {
     void compareContents(long end) throws ApplyFailure, QueryFault {
         session.await(PATIENCE, () -> {
             OptionalLong uncopied =
-                    origins.findUncopied(origin, new StreamId(streams.account(), copy), compared + 1, end);
+                    origins.findUncopied(origin, streams.messagesOf(copy), this::subjectInCopy, compared + 1, end);
             compared = uncopied.orElse(end + 1) - 1;
             return uncopied.isEmpty() ? Optional.empty() : Optional.of(describeMissing(uncopied.getAsLong()));
         });
+    }
+
+    private String subjectInCopy(String subject) {
+        return BucketRename.between(origin, copy)
+                .map(rename -> rename.apply(subject))
+                .orElse(subject);
     }
 
     /** Requires that the copy still has all messages up to a sequence, and removes the others. */
@@ -90,26 +96,6 @@ final class ReplacementComparison {
                     copy);
         }
         return left;
-    }
-
-    /**
-     * Requires that a copy with the name that clients use can be discarded. It is the only record of what they have deleted in it,
-     * and a new copy would have those messages again.
-     */
-    void requireNoOwnDeletions(AccountStreams.Reading unfinished) throws ApplyFailure, QueryFault {
-        // In a promoted copy, the later sequences belong to the placeholders of message IDs.
-        long end = unfinished.form().findCopiedEnd().orElse(unfinished.lastSequence());
-        session.await(PATIENCE, () -> {
-            SequenceSet copied = streams.readSequences(copy).stored();
-            SequenceSet missing =
-                    origins.readSequences(origin).stored().upTo(end).minus(copied);
-            return missing.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Messages.format("""
-                            stream `%s` lacks message %s of `%s`, and copying it again would undo a deletion. If a client has \
-                            deleted or purged messages in `%s`, repeat that in `%s`. Otherwise delete stream `%s`, which is only \
-                            a copy""", copy, missing.first(), origin, copy, origin, copy));
-        });
     }
 
     /** Returns the last sequence of a parked origin, and requires that its open copy was compared up to there. */

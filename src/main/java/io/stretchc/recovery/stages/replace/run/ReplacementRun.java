@@ -44,14 +44,15 @@ public record ReplacementRun(ReplacementSession session, StreamReplacement repla
     private void replace() throws ApplyFailure, QueryFault {
         String name = replacement.stream().name();
         String origin = replacement.origin().name();
+        var ids = new PassingIds();
         if (replacement.keepsName()) {
             String temporary = ReplacementForm.temporaryName(name);
             if (hasOriginalStream(name, temporary)) {
-                new StreamHandover(session, name, temporary).run(replacement.changesOfTemporary());
+                new StreamHandover(session, name, temporary, ids).run(replacement.changesOfTemporary());
             }
             origin = temporary;
         }
-        new StreamHandover(session, origin, name).run(replacement.changes());
+        new StreamHandover(session, origin, name, ids).run(replacement.changes());
         openConsumers();
     }
 

@@ -8,6 +8,7 @@ import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,14 +28,26 @@ final class StreamHandover {
 
     private static final int MAX_ROUNDS = 10;
 
+    /** On 2.12, a message that is removed before the mirror has it starts the wait for the duplicate window again. */
+    private static final int MAX_WINDOWS = 3;
+
     private final ReplacementSession session;
     private final AccountStreams streams;
     private final String origin;
     private final String copy;
     private final ReplacementComparison comparison;
     private final ConsumerHandover consumers;
+    private final JobKeeper keeper;
+    private final PassingIds passingIds;
 
     StreamHandover(ReplacementSession session, String origin, String copy) {
+        this(session, origin, copy, new PassingIds());
+    }
+
+    /** Prepares a handover that continues with the IDs of an earlier one. */
+    StreamHandover(ReplacementSession session, String origin, String copy, PassingIds passingIds) {
+        this.passingIds = passingIds;
+        keeper = new JobKeeper(session, origin, copy);
         this.session = session;
         this.streams = session.streams();
         this.origin = origin;
@@ -69,13 +82,13 @@ final class StreamHandover {
         if (!form.restored().equals(form)) {
             streams.update(form.restored());
         }
-        Optional<AccountStreams.Reading> unfinished = streams.find(copy)
-                .filter(found -> found.form().isCopyOf(origin) && !found.form().isOpen());
-        if (unfinished.isPresent()) {
-            if (isFromTemporary()) {
-                comparison.requireNoOwnDeletions(unfinished.get());
-            }
+        if (streams.find(copy)
+                .filter(found -> found.form().isCopyOf(origin) && !found.form().isOpen())
+                .isPresent()) {
             streams.delete(copy);
+        }
+        if (form.removesAcknowledged()) {
+            keeper.release();
         }
     }
 
@@ -93,7 +106,8 @@ final class StreamHandover {
         session.awaitReplicas(origin);
         session.awaitReplicas(copy);
         consumers.copyPositions();
-        RecentIds ids = streams.readMessageIds(copy, origin);
+        RecentIds known = original.removesAcknowledged() ? RecentIds.NONE : streams.readMessageIds(copy, origin);
+        awaitPassingIds(original);
         comparison.matchSequences(catchUp());
         catchUp();
         if (!session.require(origin).form().equals(original)) {
@@ -107,9 +121,13 @@ final class StreamHandover {
         long end = session.awaitEnd(origin);
         comparison.awaitMirror(end, ReplacementSession.PARKED_PATIENCE);
         comparison.compareContents(end);
-        promote(open, ids, end);
+        if (original.isWorkQueue() && !isFromTemporary()) {
+            keeper.awaitAcknowledgements();
+        }
+        promote(open, original.removesAcknowledged() ? requirePassingIds(end) : known, end);
         comparison.matchSequences(end);
         requireUnchanged(open, end);
+        passingIds.skipTo(session.require(copy).lastSequence());
         streams.update(original.parked().copiedUpTo(end));
         streams.update(open);
         session.listener()
@@ -119,13 +137,46 @@ final class StreamHandover {
 
     /** A mirror would answer the direct reads of its origin, also for messages that were deleted there. */
     private void createMirror(ReplacementForm original, ReplacementForm open) throws ApplyFailure, QueryFault {
+        List<String> filters = original.isWorkQueue() && !isFromTemporary() ? keeper.protect() : List.of();
         if (original.allowsDirect() && !isFromTemporary()) {
             streams.update(original.withSuspendedDirect());
-            streams.create(open.asMirror());
+            streams.create(open.asMirror(original, filters));
             streams.update(original);
         } else {
-            streams.create(open.asMirror());
+            streams.create(open.asMirror(original, filters));
         }
+    }
+
+    /** Keeps the copy up to date until it has seen every message of the duplicate window. */
+    private void awaitPassingIds(ReplacementForm original) throws ApplyFailure, QueryFault {
+        if (!original.removesAcknowledged()) {
+            return;
+        }
+        Duration limit = original.observationOfIds().multipliedBy(MAX_WINDOWS).plus(ReplacementSession.PATIENCE);
+        long deadline = session.clock().nanos() + limit.toNanos();
+        session.await(ReplacementSession.PATIENCE, () -> {
+            comparison.matchSequences(compareUpTo(session.require(origin).lastSequence()));
+            Optional<Duration> remaining = passingIds.findRemainingTime(session.require(origin));
+            if (remaining.isPresent() && session.clock().nanos() - deadline > 0) {
+                throw missedIds();
+            }
+            session.listener().waits(Messages.format("the end of the duplicate window of stream `%s`", origin));
+            return remaining.map(Duration::toString);
+        });
+    }
+
+    private RecentIds requirePassingIds(long end) throws ApplyFailure, QueryFault {
+        passingIds.read(session, origin, copy, end);
+        if (passingIds.findRemainingTime(session.require(origin)).isPresent()) {
+            throw missedIds();
+        }
+        return passingIds.ids();
+    }
+
+    private static ApplyFailure missedIds() {
+        return ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, """
+                its copy would not recognize all duplicates, because its consumers remove messages before the copy has seen \
+                them. Choose a quieter time, or pause them with `nats consumer pause`""");
     }
 
     private boolean isFromTemporary() {
@@ -138,14 +189,21 @@ final class StreamHandover {
         long end = session.require(origin).lastSequence();
         for (int round = 1; ; round++) {
             session.listener().waits(Messages.format("the copy of stream `%s`, and its comparison", origin));
-            comparison.awaitMirror(end, ReplacementSession.PATIENCE);
-            comparison.compareContents(end);
+            compareUpTo(end);
             long later = session.require(origin).lastSequence();
             if (later - end <= FEW_MESSAGES || round == MAX_ROUNDS) {
                 return end;
             }
             end = later;
         }
+    }
+
+    @CanIgnoreReturnValue
+    private long compareUpTo(long end) throws ApplyFailure, QueryFault {
+        comparison.awaitMirror(end, ReplacementSession.PATIENCE);
+        comparison.compareContents(end);
+        passingIds.read(session, origin, copy, end);
+        return end;
     }
 
     private void promote(ReplacementForm open, RecentIds ids, long end) throws ApplyFailure, QueryFault {
@@ -188,6 +246,9 @@ final class StreamHandover {
         comparison.copyDeletions(end);
         session.awaitReplicas(copy);
         consumers.handOver();
+        if (session.require(origin).form().removesAcknowledged()) {
+            comparison.copyDeletions(end);
+        }
         requireCopiedEnd();
         streams.delete(origin);
     }
