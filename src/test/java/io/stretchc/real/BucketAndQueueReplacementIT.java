@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Buckets never answer with an outdated value while they are replaced, and queues neither lose nor repeat a job. */
 final class BucketAndQueueReplacementIT {
-    private static final int PORTS = 25_900;
+    private static final int PORTS = 26_200;
     private static final Duration WINDOW = Duration.ofSeconds(8);
 
     @Test
@@ -100,8 +100,8 @@ final class BucketAndQueueReplacementIT {
             declare(cluster, """
                     { kv: NEW, account: APP, replicas: 3, history: 3, renamed_from: OLD },
                     { object: FILES, account: APP, replicas: 1, storage: file },
-                    { name: NEWS, account: APP, replicas: 3, renamed_from: EVENTS },
-                    { name: JOBS, account: APP, replicas: 3, storage: memory }""");
+                    { name: NEWS, account: APP, replicas: 3, retention: interest, renamed_from: EVENTS },
+                    { name: JOBS, account: APP, replicas: 3, retention: workqueue, storage: memory }""");
             try (var notifying = new LedgerApplication(client.connection(), "EVENTS.new", List.of("EVENTS", "NEWS"));
                     var working = new LedgerApplication(client.connection(), "JOBS.new", List.of("JOBS"));
                     var repeating = new RepeatingPublisher(client.connection(), "EVENTS.again", "EVENTS", "NEWS")) {
@@ -148,17 +148,13 @@ final class BucketAndQueueReplacementIT {
             assertThat(apply.resume()).isEqualTo(5);
 
             assertThat(cluster.file("apply.log")).content().contains("lacks message 12");
-            JsonNode state = client.send(HiddenStream.API_ALIAS + ".STREAM.INFO.BACKLOG", "")
-                    .path("state");
-            assertThat(state.path("messages").asInt()).isEqualTo(30);
-            assertThat(state.path("consumer_count").asInt()).isZero();
+            assertThat(client.messages("BACKLOG")).isEqualTo(jobs);
+            assertThat(client.state("BACKLOG").path("consumer_count").asInt()).isZero();
 
-            cluster.revert();
-            assertThat(cluster.tryPlan().code()).isZero();
             cluster.apply();
 
-            assertThat(client.messages("BACKLOG")).isEqualTo(jobs);
-            assertSettled(cluster, client, "BACKLOG");
+            assertThat(client.messages("TODO")).isEqualTo(jobs);
+            assertSettled(cluster, client, "TODO");
         }
     }
 

@@ -35,6 +35,11 @@ final class ReplacementStageRun implements AutoCloseable {
     private final StreamReplacement approved;
     private final ApplyCluster cluster;
 
+    /** Something that only the cluster can say. */
+    interface Question {
+        boolean holdsFor(ReplacementStageRun run) throws QueryFault;
+    }
+
     ReplacementStageRun(ApplyRun.Context context, Path topologyFile, StreamReplacement approved) throws QueryFault {
         this.context = context;
         this.approved = approved;
@@ -112,6 +117,22 @@ final class ReplacementStageRun implements AutoCloseable {
         } else {
             new ReplacementRun(session, approved).finish();
         }
+    }
+
+    /** Returns whether the stream has yet to be replaced, and clients can reach it. */
+    boolean needsHiding() throws QueryFault {
+        return findExposure().isPresent()
+                && findAll().stream()
+                        .anyMatch(pending -> pending.replacement().stream().equals(approved.stream()));
+    }
+
+    /** Returns whether no replacement is under way, so that no stream has a copy. */
+    boolean areAllStreamsComplete() throws QueryFault {
+        return findAll().stream().allMatch(PendingReplacement::isUntouched);
+    }
+
+    private List<PendingReplacement> findAll() throws QueryFault {
+        return new ReplacementPlanner(topology, cluster.lookWithAccounts()).findAll();
     }
 
     /** Says which server lets clients reach a stream that must be hidden. */

@@ -18,6 +18,7 @@ import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.stages.StagedPlan;
+import io.stretchc.recovery.stages.replace.HidingStages;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.stages.run.StageLog;
 import io.stretchc.recovery.steps.Step;
@@ -234,7 +235,7 @@ public final class StagedApply implements ApplyTarget {
         try {
             StreamReplacement replacement = stage.replacement();
             if (replacement != null) {
-                replace(stage, replacement);
+                replaceWhileHidden(stage, replacement, consent);
             }
             Optional<Plan> stagePlan = findPlan(stage);
             end = stagePlan.isPresent()
@@ -248,6 +249,54 @@ public final class StagedApply implements ApplyTarget {
             log.finish(stage, startNanos, "");
         }
         return end;
+    }
+
+    /** After a failure that has restored all streams, clients can use them again. A resumed run hides them anew. */
+    private void replaceWhileHidden(Stage stage, StreamReplacement replacement, Consent consent)
+            throws ApplyFailure, QueryFault, RecorderFault {
+        HidingStages hiding = HidingStages.around(plan, stage).orElse(null);
+        if (hiding != null && isResumed && ask(replacement, ReplacementStageRun::needsHiding)) {
+            repeat(hiding.hide(), consent);
+        }
+        try {
+            replace(stage, replacement);
+        } catch (ApplyFailure e) {
+            if (hiding == null || e.hasReason(Reason.LOCK_HELD)) {
+                throw e;
+            }
+            if (isInterrupted || !reveal(hiding, replacement, consent)) {
+                console.say("The replaced streams stay hidden from clients until the plan is finished.");
+            }
+            throw e;
+        }
+    }
+
+    private boolean reveal(HidingStages hiding, StreamReplacement replacement, Consent consent) throws RecorderFault {
+        try {
+            if (!hiding.canEndEarly() || !ask(replacement, ReplacementStageRun::areAllStreamsComplete)) {
+                return false;
+            }
+            console.say("The replacement has failed. Making the streams available to clients again.");
+            repeat(hiding.reveal(), consent);
+            return true;
+        } catch (ApplyFailure | QueryFault e) {
+            console.say("That has failed too: " + e.getMessage());
+            return false;
+        }
+    }
+
+    private boolean ask(StreamReplacement replacement, ReplacementStageRun.Question question) throws QueryFault {
+        try (var run = new ReplacementStageRun(context, source.file(), replacement)) {
+            return question.holdsFor(run);
+        }
+    }
+
+    /** Runs a stage out of its turn, from the cluster as it is. The journal of the plan does not count that. */
+    private void repeat(Stage stage, Consent consent) throws ApplyFailure, QueryFault, RecorderFault {
+        var again = new Stage(stage.id(), stage.kind(), /* view= */ null, stage.plan(), /* isForecast= */ true);
+        if (createRun(again, consent).apply(() -> {}) != ExitCode.OK) {
+            throw ApplyFailure.stopped(Reason.STAGE_FAILED, "the verification of `%s` has failed", stage.id());
+        }
     }
 
     private void replace(Stage stage, StreamReplacement replacement) throws ApplyFailure, QueryFault, RecorderFault {

@@ -3,6 +3,7 @@ package io.stretchc.application.lab;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
+import io.stretchc.compiler.resolve.HiddenStream;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.Binaries;
@@ -21,6 +22,9 @@ import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -125,7 +129,23 @@ public final class LabAccess implements LocalCluster {
 
     @Override
     public List<Path> findBegunTopologies() {
-        return Directories.list(home.begunTopologies(lab.name(), lab.backbone()));
+        return Directories.list(home.begunTopologies(lab.name(), lab.backbone())).stream()
+                .filter(file -> !file.equals(home.hiddenStreams(lab.name(), lab.backbone())))
+                .toList();
+    }
+
+    @Override
+    public List<HiddenStream> findHiddenStreams() {
+        Path file = home.hiddenStreams(lab.name(), lab.backbone());
+        try {
+            return (Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
+                    .stream()
+                            .flatMap(line -> StreamId.parse(line).stream())
+                            .map(stream -> new HiddenStream(stream.account(), stream.name()))
+                            .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

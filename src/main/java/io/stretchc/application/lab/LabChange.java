@@ -9,6 +9,7 @@ import io.stretchc.binary.Origin;
 import io.stretchc.binary.ServerBinary;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
@@ -16,6 +17,7 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabSpec;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.recovery.steps.StreamId;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -44,12 +46,22 @@ public record LabChange(Console console, LabState lab) {
             String text = readAgain(console, file.toString());
             if (text != null) {
                 openLab.recordBegunTopology(text, topology.topology());
+                recordHiddenStreams(openLab);
             }
             if (isOneSite) {
                 openLab.changeSite(spec, cluster);
             } else {
                 openLab.changeTopology(spec);
             }
+        }
+    }
+
+    private void recordHiddenStreams(Lab openLab) throws LocalServerException {
+        IntermediateConfiguration intermediate = console.view().intermediate();
+        if (intermediate != null && !intermediate.hiddenStreams().isEmpty()) {
+            openLab.recordHiddenStreams(intermediate.hiddenStreams().stream()
+                    .map(stream -> new StreamId(stream.account(), stream.name()).path())
+                    .toList());
         }
     }
 

@@ -20,6 +20,7 @@ import io.stretchc.change.baseline.PreviousConfiguration;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.membership.OfflineClusters;
 import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
@@ -215,10 +216,15 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
             if (from != null) {
                 console.say("`--from` is ignored: a lab compares with the topology that was last applied to it.");
             }
+            LocalCluster lab = topology.localCluster().orElseThrow();
+            var hiding = IntermediateConfiguration.hiding(lab.findHiddenStreams());
             return new PreviousConfiguration.AppliedTopology(
                     applied,
-                    topology.localCluster().orElseThrow().findBegunTopologies().stream()
+                    lab.findBegunTopologies().stream()
                             .map(file -> readLabTopology(console, topology, file))
+                            .flatMap(begun -> hiding.hiddenStreams().isEmpty()
+                                    ? Stream.of(begun)
+                                    : Stream.of(begun, hiding.applyTo(begun)))
                             .toList());
         }
         if (from == null) {

@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.compiler.resolve.HiddenStream;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.Binaries;
 import io.stretchc.driver.ServerRuntime;
@@ -39,6 +40,9 @@ public interface LocalCluster {
 
     /** Returns the copies of the topologies whose changes have begun since, and have not reached all servers. */
     List<Path> findBegunTopologies();
+
+    /** Returns the streams that such a change may have left hidden. */
+    List<HiddenStream> findHiddenStreams();
 
     /**
      * Returns the credentials for the system account and the topology's other accounts, but not for a lab's own

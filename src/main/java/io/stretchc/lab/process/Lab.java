@@ -196,6 +196,15 @@ public final class Lab implements Closeable {
     }
 
     /**
+     * Adds to a begun topology that its servers are about to hide streams.
+     *
+     * @param streams each as {@code ACCOUNT/STREAM}
+     */
+    public void recordHiddenStreams(List<String> streams) throws LocalServerException {
+        write(home.hiddenStreams(state.name(), state.backbone()), String.join("\n", streams));
+    }
+
+    /**
      * Records the topology that all servers now run, and drops the stopped servers that it does not have.
      *
      * @param text the content of the topology file

@@ -50,6 +50,11 @@ public record LabHome(Path labs) {
         return copy.resolveSibling(copy.getFileName() + ".begun");
     }
 
+    /** Returns the file that lists the streams which some servers of a cluster may hide. It goes with the begun topologies. */
+    public Path hiddenStreams(LabName name, LabState.Cluster cluster) {
+        return begunTopologies(name, cluster).resolve("hidden-streams");
+    }
+
     /** Returns an empty directory for the plan that deploys mirrored clusters, and for its journals. */
     public Path createDeploymentDirectory(LabName name) throws LocalServerException {
         Path deployment = directory(name).resolve("deployment");

@@ -153,6 +153,11 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
                         .anyMatch(part -> !part.equals(source) && formOf(part).isParkedOrigin());
     }
 
+    /** Returns whether there is only the origin, and clients can write to it. */
+    public boolean isUntouched() {
+        return !isCommitted() && parts.size() == 1 && formOf(source).isOpen();
+    }
+
     /** Returns the configuration of the stream afterwards. */
     public ReplacementForm result() {
         return new MovedForm(formOf(source).copyAs(replacement.stream().name(), replacement.changes())).finished();
