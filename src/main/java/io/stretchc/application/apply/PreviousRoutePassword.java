@@ -17,10 +17,14 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Gives the driver of a stage the route password that servers still require. It is only ever kept in memory. */
 record PreviousRoutePassword(Console console, Plan plan, LiveTopology topology) {
+    /** Any other name must not reach a shell. */
+    private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z_]\\w*");
+
     /**
      * Reads it from the server that keeps it longest. That value takes precedence over the operator's.
      *
@@ -29,6 +33,8 @@ record PreviousRoutePassword(Console console, Plan plan, LiveTopology topology) 
      */
     void readFromServer(Path file, Path out) {
         findCredentials()
+                .filter(previous ->
+                        VARIABLE_NAME.matcher(previous.passwordVariable()).matches())
                 .ifPresent(previous -> read(previous, file, out)
                         .filter(value -> !PeerUrls.isHash(value))
                         .ifPresent(value -> console.environment().put(previous.variableOfDriver(), value)));

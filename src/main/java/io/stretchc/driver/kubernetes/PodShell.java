@@ -164,7 +164,7 @@ record PodShell(Kubectl kubectl, String pod) {
 
     /** Returns the value that a variable had when the container started; empty if it had none. */
     String readVariable(String name) throws HostException {
-        return run("printenv " + ShellWord.quote(name) + " || true", TIMEOUT).strip();
+        return run("printf %s \"${" + name + "-}\"", TIMEOUT).strip();
     }
 
     String read(String file) throws HostException {
