@@ -2,17 +2,21 @@ package io.stretchc.application.plan;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.hosts.HostSteps;
 import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.stages.planning.StageSequence;
+import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,6 +70,13 @@ final class StagePlanning implements StageSequence.Planning {
         if (standsAlone) {
             return Stages.of(first);
         }
+        Optional<PlanResult> cutOff = first instanceof PlanResult.Planned planned
+                        && goal.findChangeGoal().isEmpty()
+                ? refuseUnsharedSettings(planned.plan(), input)
+                : Optional.empty();
+        if (cutOff.isPresent()) {
+            return Stages.of(cutOff.get());
+        }
         StageSequence sequence = goal.hasStages()
                 ? StageSequence.of(input, first, this)
                 : new StageSequence(Stages.of(first).list(), null);
@@ -80,6 +91,30 @@ final class StagePlanning implements StageSequence.Planning {
                 .findUnplannedChanges(observed.topology(), input, sequence.plans());
         return new Stages(
                 first, sequence.stages(), changes.isEmpty() ? null : new LeftOut(changes, sequence.obstacle()));
+    }
+
+    /** A failback starts servers with their declared configurations, although it leaves out the change of the others. */
+    private Optional<PlanResult> refuseUnsharedSettings(Plan plan, PlanInput input) {
+        if (plan.steps().stream()
+                .map(Step::action)
+                .noneMatch(action -> action.needsEmptyStore()
+                        && action.role() != null
+                        && !action.role().votesOnly())) {
+            return Optional.empty();
+        }
+        List<ServerName> absent = ServerModel.names(input.topology().backbone().servers()).stream()
+                .filter(server -> input.snapshot().server(server).isEmpty())
+                .toList();
+        PlanResult shared = ConfigChangeGoal.withDefaults(console.withoutMessages())
+                .planSharedSettings(absent, observed.topology(), Forecast.of(input));
+        if (shared instanceof PlanResult.Planned) {
+            return Optional.of(new PlanResult.Refused(List.of(Refusal.of(Refusal.Reason.PRECONDITION_UNMET, """
+                    The servers that this plan starts could be partitioned: the topology changes settings that all
+                    servers must share, such as the route credentials.
+
+                    Run `stretchc plan TOPOLOGY` without options. It changes the running servers first."""))));
+        }
+        return Optional.of(shared).filter(PlanResult.Refused.class::isInstance);
     }
 
     @Override
