@@ -94,6 +94,23 @@ class ConfigurationEvidenceTest {
     }
 
     @Test
+    void routeCredentialsThatMayHaveChangedNeedABaseline() throws Exception {
+        String old = RUNNING.replace(
+                "\ncluster:\n", "\ncluster:\n  routes: { authorization: { user: old, password: { env: ROUTE } } }\n");
+        String edited = old.replace("user: old,", "user: new,");
+        String from = Files.writeString(work.resolve("from.yaml"), old).toString();
+
+        Invocation refused = run("plan", edited, running(old));
+        assertThat(refused.exit()).isEqualTo(4);
+        assertThat(refused.err()).contains("route credentials", "--from OLD");
+        assertThat(run("plan", edited, running(old), "--from", from).out())
+                .contains("previous_route_credentials", "ROUTES_WITH_PREVIOUS_PASSWORD");
+        assertThat(run("plan", old.replace("user: app,", "user: other,"), running(old))
+                        .out())
+                .contains("configure-us_1");
+    }
+
+    @Test
     void aWrongBaselineDoesNotHideAChange() throws Exception {
         String edited = RUNNING.replace("user: app,", "user: other,");
         String from = Files.writeString(work.resolve("from.yaml"), edited).toString();

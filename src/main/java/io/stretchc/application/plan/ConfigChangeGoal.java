@@ -17,6 +17,7 @@ import io.stretchc.change.baseline.ChangePlanner.Restarts;
 import io.stretchc.change.baseline.ChangeScope;
 import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.baseline.PreviousConfiguration;
+import io.stretchc.change.baseline.UnstagedRouteCredentials;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.membership.OfflineClusters;
 import io.stretchc.compiler.conf.ConfException;
@@ -31,6 +32,8 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Forecast;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -159,8 +162,16 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
             return new PlanResult.Refused(List.of(unknownTarget.get()));
         }
         PreviousConfiguration previous = readPreviousConfiguration(topology, input.snapshot(), target);
-        ChangePlanner planner = plannerFor(console, topology, forecast, target);
+        InstalledState installed = readInstalledState(console, topology, forecast);
+        var planner = new ChangePlanner(Comparisons.of(console), forecast, target, hostingOf(topology), installed);
         ChangePlanner.Result result = planning.plan(planner, previous, scope);
+        if (hostingOf(topology) == Hosting.EXTERNAL && !hasStageForRouteCredentials(forecast, result.plan())) {
+            var check = new UnstagedRouteCredentials(Comparisons.of(console), forecast.observed(), target, installed);
+            Optional<Refusal> refusal = findRefusal(check, previous, result.plan());
+            if (refusal.isPresent()) {
+                return new PlanResult.Refused(List.of(refusal.get()));
+            }
+        }
         if (forecast.plans().isEmpty()) {
             unseen = result.unseen();
         }
@@ -168,6 +179,32 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
             result.notices().stream().filter(printedNotices::add).forEach(console::say);
         }
         return result.plan();
+    }
+
+    private static boolean hasStageForRouteCredentials(Forecast forecast, PlanResult result) {
+        Stream<Plan> planned = result instanceof PlanResult.Planned found ? Stream.of(found.plan()) : Stream.empty();
+        return Stream.concat(forecast.plans().stream(), planned)
+                .flatMap(plan -> Stream.ofNullable(plan.topology().intermediate()))
+                .anyMatch(configuration -> configuration.previousCredentials() != null);
+    }
+
+    private Optional<Refusal> findRefusal(
+            UnstagedRouteCredentials check, PreviousConfiguration previous, PlanResult result) {
+        List<ServerName> configured = result instanceof PlanResult.Planned planned
+                ? planned.plan().steps().stream()
+                        .map(Step::action)
+                        .filter(action -> action.is(Trait.CONFIGURES_SERVER))
+                        .flatMap(action -> Stream.ofNullable(action.server()))
+                        .toList()
+                : List.of();
+        if (result instanceof PlanResult.Refused || (!targets.isEmpty() && configured.isEmpty())) {
+            return Optional.empty();
+        }
+        return check.refusePartialChange(targets.isEmpty() ? List.of() : configured)
+                .or(() -> check.refuseOtherFiles(previous))
+                .or(() -> restarts == Restarts.AS_NEEDED && !configured.isEmpty()
+                        ? check.refuseOtherValues()
+                        : Optional.empty());
     }
 
     @Override
@@ -192,11 +229,19 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
 
     private static ChangePlanner plannerFor(
             Console console, LiveTopology topology, Forecast forecast, ResolvedTopology target) {
+        return new ChangePlanner(
+                Comparisons.of(console),
+                forecast,
+                target,
+                hostingOf(topology),
+                readInstalledState(console, topology, forecast));
+    }
+
+    private static InstalledState readInstalledState(Console console, LiveTopology topology, Forecast forecast) {
         ClusterSnapshot observed = forecast.observed();
-        InstalledState installed = topology.hosts()
+        return topology.hosts()
                 .map(hosts -> hosts.readInstalledState(observed))
                 .orElseGet(() -> new LiveProcesses(console, Comparisons.of(console), observed).read(topology));
-        return new ChangePlanner(Comparisons.of(console), forecast, target, hostingOf(topology), installed);
     }
 
     private static Hosting hostingOf(LiveTopology topology) {
