@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,11 +31,15 @@ class ConfigurationEvidenceTest {
     private static final String RUNNING = Topologies.STRETCH;
     private static final String ACCEPTING =
             RUNNING.replace("\naccept:\n", "\naccept:\n  - { code: IV108, reason: hand-written }\n");
+    private static final String WITH_ROUTE_PASSWORD = RUNNING.replace(
+            "\ncluster:\n", "\ncluster:\n  routes: { authorization: { user: old, password: { env: ROUTE } } }\n");
     private static final List<String> SERVERS = ServerModel.names(
                     ClusterFixture.TOPOLOGY.backbone().servers())
             .stream()
             .map(ServerName::text)
             .toList();
+
+    private final Map<String, String> environment = new TreeMap<>();
 
     @TempDir
     private Path work = Path.of("");
@@ -95,8 +100,7 @@ class ConfigurationEvidenceTest {
 
     @Test
     void routeCredentialsThatMayHaveChangedNeedABaseline() throws Exception {
-        String old = RUNNING.replace(
-                "\ncluster:\n", "\ncluster:\n  routes: { authorization: { user: old, password: { env: ROUTE } } }\n");
+        String old = WITH_ROUTE_PASSWORD;
         String edited = old.replace("user: old,", "user: new,");
         String from = Files.writeString(work.resolve("from.yaml"), old).toString();
 
@@ -108,6 +112,31 @@ class ConfigurationEvidenceTest {
         assertThat(run("plan", old.replace("user: app,", "user: other,"), running(old))
                         .out())
                 .contains("configure-us_1");
+    }
+
+    @Test
+    void anotherDigestMayBeAnotherRoutePassword() throws Exception {
+        Stream.of("NATS_ADMIN", "NATS_APP", "ROUTE", "ROUTE_ROUTES").forEach(name -> environment.put(name, "secret"));
+        ClusterFixture cluster = running(WITH_ROUTE_PASSWORD);
+        SERVERS.forEach(name -> cluster.server(name).digest = "sha256:other");
+
+        assertThat(run("plan", WITH_ROUTE_PASSWORD, cluster).err()).contains("`ROUTE` may have a new route password");
+        assertThat(run("plan", WITH_ROUTE_PASSWORD, cluster, "--restart").out()).contains("configure-us_1");
+    }
+
+    @Test
+    void aFailbackIsRefusedIfItsServersMayGetOtherRouteCredentials() throws Exception {
+        ClusterFixture cluster = running(WITH_ROUTE_PASSWORD)
+                .killed("us_1", "us_2", "us_3")
+                .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
+                .claimedBy("emea_1")
+                .without("foo");
+
+        assertThat(run("plan", WITH_ROUTE_PASSWORD, cluster, "--rebuild", "us").toString())
+                .contains("start-us_1");
+        assertThat(run("plan", WITH_ROUTE_PASSWORD.replace("user: old,", "user: new,"), cluster, "--rebuild", "us")
+                        .err())
+                .contains("new route credentials");
     }
 
     @Test
@@ -281,8 +310,11 @@ class ConfigurationEvidenceTest {
         try (OutputStream output = Files.newOutputStream(snapshot)) {
             new SnapshotCodec().write(cluster.snapshot(), output);
         }
-        return Invocation.of(Stream.concat(
-                        Stream.of(command, file.toString(), "--snapshot", snapshot.toString()), Stream.of(options))
-                .toArray(String[]::new));
+        return Invocation.of(
+                environment,
+                Stream.concat(
+                                Stream.of(command, file.toString(), "--snapshot", snapshot.toString()),
+                                Stream.of(options))
+                        .toArray(String[]::new));
     }
 }

@@ -22,9 +22,18 @@ public record Invocation(int exit, String out, String err) {
 
     /** Runs with this standard input and an empty environment. */
     public static Invocation of(InputStream in, String... args) {
+        return of(in, Map.of(), args);
+    }
+
+    /** Runs with nothing on standard input. */
+    static Invocation of(Map<String, String> environment, String... args) {
+        return of(new ByteArrayInputStream(new byte[0]), environment, args);
+    }
+
+    private static Invocation of(InputStream in, Map<String, String> environment, String... args) {
         var out = new StringWriter();
         var err = new StringWriter();
-        int exit = Main.run(new PrintWriter(out), new PrintWriter(err), in, Map.of(), Terminal.NONE, args);
+        int exit = Main.run(new PrintWriter(out), new PrintWriter(err), in, environment, Terminal.NONE, args);
         JsonOutput.check(out.toString(), args);
         return new Invocation(exit, out.toString(), err.toString());
     }
