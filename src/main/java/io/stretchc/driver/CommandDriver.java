@@ -336,7 +336,8 @@ public record CommandDriver(
         if (startsDataServer && capabilities().contains(Capability.INSTALL)) {
             needed.add(Capability.INSTALL);
         }
-        if (action.needsEmptyStore() && capabilities().contains(Capability.SET_ASIDE_STORE)) {
+        if ((action.needsEmptyStore() && capabilities().contains(Capability.SET_ASIDE_STORE))
+                || action.restartsEmpty()) {
             needed.add(Capability.SET_ASIDE_STORE);
         }
         return COMMAND_ORDER.stream()

@@ -1,6 +1,7 @@
 package io.stretchc.driver;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -38,8 +39,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Runs servers as processes on this machine, from the compiled configurations. It never empties a store, since that may
- * hold the last replica of a stream; a start that needs an empty store fails instead. It stops a server only if it can
+ * Runs servers as processes on this machine, from the compiled configurations. A start never empties a store, since that may
+ * hold the last replica of a stream; one that needs an empty store fails instead. It stops a server only if it can
  * start it again, with its store, its directory and its variables.
  */
 public final class ProcessDriver implements LocalDriver {
@@ -195,6 +196,21 @@ public final class ProcessDriver implements LocalDriver {
         return Files.isRegularFile(file) ? Optional.empty() : Optional.of(ServerFile.missingFailure(file));
     }
 
+    private static void setStoreAside(Path store) throws IOException {
+        Path data = store.resolve("jetstream");
+        if (!Files.exists(data)) {
+            return;
+        }
+        int number = 1;
+        while (Files.exists(store.resolve(KeptStore.SET_ASIDE_PREFIX + number))) {
+            number++;
+        }
+        Files.move(
+                data,
+                Files.createDirectory(store.resolve(KeptStore.SET_ASIDE_PREFIX + number))
+                        .resolve("jetstream"));
+    }
+
     private static boolean isEmptyDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return true;
@@ -291,6 +307,9 @@ public final class ProcessDriver implements LocalDriver {
             }
             restarts.put(name, restart);
             stopAnyVersion(process);
+            if (action.restartsEmpty()) {
+                setStoreAside(restart.started().store());
+            }
             launcher.start(restart.started(), restart.after());
             String installed = action.installs() == null ? "" : " with nats-server " + action.installs();
             return new Outcome.Acted("Restarted server " + Messages.quote(name) + installed + ".");

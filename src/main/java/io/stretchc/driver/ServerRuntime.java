@@ -1,9 +1,13 @@
 package io.stretchc.driver;
 
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StopServer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -25,6 +29,15 @@ public interface ServerRuntime extends Driver {
      */
     default Outcome completeCopies(ServerName server, CopyProgress progress) {
         return new Outcome.Acted("");
+    }
+
+    /** Stops a server, and starts it empty with its compiled configuration. Both calls can be repeated. */
+    default Outcome restartEmpty(ServerModel server) {
+        Outcome stopped = stop(new StopServer(server.name(), server.role()));
+        return stopped instanceof Outcome.Acted
+                ? start(new StartServer(
+                        server.name(), server.role(), Objects.requireNonNull(server.declaredSite()), /* blank= */ true))
+                : stopped;
     }
 
     @Override

@@ -89,11 +89,29 @@ final class MessageEffectsIT {
         applyHarmless(origin);
         client.publish("NEWS", 4);
 
-        assertShows(plan(streams.formatted("{ name: NEWS }")), "apply the consumers first", "up to 4 messages skipped");
-
-        applyHarmless(streams.formatted(""));
         applyHarmless(streams.formatted("{ name: NEWS }"));
         await().until(() -> client.count("INBOX") == 4);
+
+        String others = ", { name: COPY, account: APP, retention: interest, %s }";
+        applyHarmless(
+                streams.formatted("{ name: NEWS }") + others.formatted("consumer_limits: { max_ack_pending: 50 }"));
+        applyHarmless(
+                streams.formatted("{ name: NEWS }")
+                        + others.formatted(
+                                "consumer_limits: { max_ack_pending: 50 }, sources: [{ name: NEWS }], consumers: [{ name: reader, max_ack_pending: 50 }]"));
+        await().until(() -> client.count("COPY") == 4);
+
+        // The consumer gets its lower value before the limit, and the origin its setting before the mirror.
+        applyHarmless(
+                streams.formatted("{ name: NEWS }").replace(origin, "{ name: NEWS, account: APP, allow_direct: true }")
+                        + others.formatted(
+                                "consumer_limits: { max_ack_pending: 5 }, sources: [{ name: NEWS }], consumers: [{ name: reader, max_ack_pending: 5 }]")
+                        + ", { name: NEAR, account: APP, retention: interest, mirror: { name: NEWS }, mirror_direct: true, consumers: [{ name: reader }] }");
+        await().until(() -> client.count("NEAR") == 4);
+
+        assertSucceeds(cluster.apply(plan(streams.formatted("{ name: NEWS }")
+                .replace("{ name: reader }", "{ name: reader, state: absent }, { name: successor }"))));
+        assertThat(client.count("INBOX")).isEqualTo(4);
     }
 
     @Test

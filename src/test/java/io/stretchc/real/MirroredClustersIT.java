@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.cli.Main;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.stages.StagedPlan;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +46,35 @@ final class MirroredClustersIT {
             sequence.run();
             sites.assertFilesHaveNoSecrets();
             LOG.log(System.Logger.Level.INFO, "Pauses of writes on " + version + ": " + sequence.readPauses());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theRoutesOfBothSitesGetANewAuthorityInOnePlan() throws Exception {
+        try (var sites = new MirroredOnLoopback(home.resolve("operator"), "2.15.4", FIRST_PORT, ROUND_TRIP);
+                var sequence = new MirroredSequence(sites)) {
+            sequence.deploy();
+            sequence.startApplications();
+            Certificates.createAuthority(sites.file("next")).issue("server");
+            Files.writeString(
+                    sites.file("both.crt"),
+                    Files.readString(sites.file("authority/ca.crt")) + Files.readString(sites.file("next/ca.crt")));
+            Files.copy(sites.file(Operator.TOPOLOGY), sites.file("previous.yaml"));
+            sites.edit(
+                    "cluster: { cert_file: authority/server.crt, key_file: authority/server.key, ca_file: authority/ca.crt }",
+                    "cluster: { cert_file: next/server.crt, key_file: next/server.key, ca_file: next/ca.crt, ca_bundle_file: both.crt }");
+            sites.compile();
+
+            assertThat(sequence.plan(StagedPlan.Operation.CHANGE, "--from", "previous.yaml")
+                            .plans())
+                    .filteredOn(Plan::hasIntermediateConfiguration)
+                    .hasSize(4);
+            sites.apply();
+
+            assertThat(sequence.plan(StagedPlan.Operation.CHANGE).stages()).isEmpty();
+            sequence.awaitWritesIn(EAST);
+            sequence.assertEastHasEveryAcknowledgedMessage();
         }
     }
 

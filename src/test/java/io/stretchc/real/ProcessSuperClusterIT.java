@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +101,37 @@ final class ProcessSuperClusterIT {
         assertThat(TestProcesses.findUnder(home)).hasSize(4);
         assertThat(operator.file("e1.log")).content().contains("Server is ready");
         operator.assertNoChanges();
+    }
+
+    @Test
+    @Tag("long")
+    void allClustersGetNewRouteCredentialsAddressesAndAnEncryptionKeyInOnePlan() throws IOException {
+        var operator = new LocalOperator(home.resolve("operator"));
+        operator.environment.remove("ROUTE_ROUTES");
+        operator.environment.putAll(
+                Map.of("NEXT", "link-Secret-3", "KEY_1", "link-Secret-4", "KEY_2", "link-Secret-5"));
+        String before = TOPOLOGY.replace(
+                        "22325 } }",
+                        "22325 } }\n      - { name: w3, ports: { client: 22307, cluster: 22317, gateway: 22327 } }")
+                .replace("defaults: {", "defaults: { extra: { jetstream: { key: { env: KEY_1 } } },");
+        Files.writeString(operator.file(Operator.TOPOLOGY), before);
+        Files.writeString(operator.file("previous.yaml"), before);
+        compile(operator);
+        operator.planAndApply();
+
+        Files.writeString(
+                operator.file(Operator.TOPOLOGY),
+                before.replace("env: ROUTE", "env: NEXT")
+                        .replace("cluster: 2231", "cluster: 2233")
+                        .replace("KEY_1", "KEY_2"));
+        compile(operator);
+        CommandRun planned = operator.tryPlan("--from", "previous.yaml");
+        assertThat(planned.code()).as("%s", planned).isZero();
+        operator.apply();
+
+        assertThat(clustersOfVoters(operator)).containsExactly("EAST", "EAST", "EAST", "WEST", "WEST", "WEST");
+        operator.assertNoChanges();
+        operator.assertFilesHaveNoSecrets();
     }
 
     @Test

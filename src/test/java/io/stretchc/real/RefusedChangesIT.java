@@ -47,7 +47,6 @@ final class RefusedChangesIT {
         }
         RefusedDeployment cluster = RefusedDeployment.start(home, rotated);
 
-        cluster.assertRefused(rotated.replace(OLD_KEY, NEW_KEY + ", prev_" + OLD_KEY), "Replace the servers");
         for (int n = 1; n <= 3; n++) {
             rotated = rotated.replace(encrypted(n, OLD_KEY), encrypted(n + 3, NEW_KEY));
             cluster.change(rotated);
@@ -90,7 +89,7 @@ final class RefusedChangesIT {
     @Test
     @Tag("long")
     @Tag("refusals")
-    void gatewaysGetTlsInAnOutageAndANewAuthorityInThreePlans() throws Exception {
+    void gatewaysGetTlsInAnOutageAndANewAuthorityInStages() throws Exception {
         String world = topologyOfSites(region("EAST", 1, 2, 3) + ", " + region("WEST", 4), "APP");
         createAuthorities();
         RefusedDeployment cluster = RefusedDeployment.start(home, world);
@@ -208,10 +207,10 @@ final class RefusedChangesIT {
 
     /** The final restart shows that new connections work too: a reload keeps the open ones. */
     private void replaceGatewayAuthority(RefusedDeployment cluster, String topology) throws IOException {
-        cluster.assertRefused(topology + tls("gateway", "new", "new"), "a `ca_file` with both CAs");
-        cluster.change(topology + tls("gateway", "old", "both"));
-        cluster.change(topology + tls("gateway", "new", "both"));
-        cluster.change(topology + tls("gateway", "new", "new"));
+        String renewed = topology + tls("gateway", "new", "new");
+        cluster.assertRefused(renewed, "set `tls.gateway.ca_bundle_file`");
+        cluster.changeInStages(
+                renewed.replace("ca_file:", "ca_bundle_file: " + home.resolve("both/ca.crt") + ", ca_file:"), 3);
         cluster.planAndApply("--restart");
     }
 

@@ -29,6 +29,7 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.DroppedSettings;
+import io.stretchc.recovery.plan.KeyChange;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -238,8 +239,10 @@ public final class ChangePlanner {
         }
         var stages = new IntermediateStages(
                 comparison, target, previousTopology, server -> findLoaded(server, previous), removed);
+        List<ServerName> refilled = comparison.findRefilledServers(changes, target);
         if (staging == Staging.SHARED_SETTINGS) {
             if (!stages.wouldCutOffAStartedServer(changes)
+                    && refilled.isEmpty()
                     && intermediate.configurations().isEmpty()) {
                 return NO_SHARED_SETTINGS;
             }
@@ -276,8 +279,9 @@ public final class ChangePlanner {
         if (aroundReplacements.isPresent()) {
             return aroundReplacements.get();
         }
-        Scenario.Converge scenario =
-                buildScenario(changes, differences, scope, restarts).withLostServers(lost);
+        Scenario.Converge scenario = buildScenario(changes, differences, scope, restarts)
+                .withLostServers(lost)
+                .with(refilled.isEmpty() ? null : KeyChange.of(refilled, snapshot));
         List<ObservedConfiguration> observed = hosting == Hosting.LOCAL
                 ? List.of()
                 : baseline.observedConfigurations(Lists.without(scenario.reconfigured(), forecast.configuredServers()));

@@ -52,7 +52,12 @@ final class ChangeWarnings {
         MeasuredEffects effects = comparison.effectsOn(after);
         var collector = new ChangeWarnings();
         after.clusters()
-                .forEach(cluster -> collector.warnings.addAll(EncryptionChanges.warnings(effects, cluster, servers)));
+                .forEach(cluster ->
+                        collector.warnings.addAll(EncryptionChanges.findObstacles(effects, after, cluster, servers)));
+        List<ServerName> refilled = comparison.findRefilledServers(servers, after);
+        if (!refilled.isEmpty() && collector.warnings.isEmpty()) {
+            collector.add(new SettingWarning.EncryptionKeyChanged(refilled));
+        }
         StreamsAtRisk.of(effects, before, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
         collector.warnings.addAll(ClusterChanges.warnings(before, after));
         collector.checkClusterSettings(before, after);

@@ -44,8 +44,12 @@ public sealed interface DataLoss extends CriticalWarning {
         }
     }
 
-    /** Servers lose the key with which their stores are encrypted. */
-    record EncryptionKeyLost(List<ServerName> servers) implements DataLoss {
+    /**
+     * Servers lose the key with which their stores are encrypted, and no plan can refill them.
+     *
+     * @param obstacle why not, and the way out, in sentences
+     */
+    record EncryptionKeyLost(List<ServerName> servers, String obstacle) implements DataLoss {
         @Override
         public Kind kind() {
             return Kind.STREAMS;
@@ -58,10 +62,8 @@ public sealed interface DataLoss extends CriticalWarning {
 
         @Override
         public String detail() {
-            return Messages.joinLines("""
-                    The JetStream encryption key is removed or replaced. `prev_key` does not help: a clustered server
-                    converts its streams and then fails to start. Replace the servers instead, one in each plan:
-                    give a server a new name, its own host or ports, and the new key or none. The plan moves its streams.""");
+            return "The JetStream encryption key is removed or replaced, and nats-server cannot convert a store, also not with `prev_key`. "
+                    + obstacle;
         }
 
         @Override

@@ -7,17 +7,21 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Finds the servers that could not decrypt their stores after a change. */
+/** Finds the servers that could not decrypt their stores after a change, and what keeps a plan from refilling them. */
 final class EncryptionChanges {
     private static final String JETSTREAM = "jetstream";
     private static final String KEY_NAME = "encryption_key";
@@ -25,6 +29,8 @@ final class EncryptionChanges {
     private static final String ROTATED_KEY = KEY + "[with_prev_key]";
     private static final String TPM = "jetstream.tpm";
     private static final String KEY_UNVERIFIED = "jetstream.encryption_unverified";
+
+    private static final int MIN_SERVERS = 3;
 
     private EncryptionChanges() {}
 
@@ -40,7 +46,7 @@ final class EncryptionChanges {
         return isRotation ? new ChangedKey(changed.name(), ROTATED_KEY, How.CHANGED) : changed;
     }
 
-    /** Returns whether {@link #warnings} explains a destructive change of this key. */
+    /** Returns whether this class explains a destructive change of this key. */
     static boolean explains(ChangedKey changed) {
         return changed.key().equals(KEY) || changed.key().equals(ROTATED_KEY);
     }
@@ -60,19 +66,33 @@ final class EncryptionChanges {
                 ReloadTable.Verdict.restart("the store cannot be read without its key")));
     }
 
-    /** Returns the warnings that explain why no plan makes these changes. */
-    static List<Warning> warnings(MeasuredEffects effects, ClusterModel after, List<ServerChange> changes) {
+    /** Returns the servers whose configurations replace or remove the key, so that they must restart empty. */
+    static List<ServerName> findRefilled(MeasuredEffects effects, ClusterModel after, List<ServerChange> changes) {
+        return findServers(
+                changes,
+                server -> server.cluster().equals(after.name())
+                        && effects.find(DESTRUCTIVE, server).anyMatch(EncryptionChanges::explains));
+    }
+
+    /** Returns the warnings that explain why no plan makes these changes in a cluster of a topology. */
+    static List<Warning> findObstacles(
+            MeasuredEffects effects, ResolvedTopology topology, ClusterModel after, List<ServerChange> changes) {
         List<ServerChange> servers = changes.stream()
                 .filter(change -> change.cluster().equals(after.name()))
                 .toList();
         boolean needsItsKey = effects.is(DESTRUCTIVE, KEY, How.CHANGED);
         var warnings = new ArrayList<Warning>();
-        List<ServerName> lost = findServers(
-                servers,
-                server -> effects.find(DESTRUCTIVE, server).anyMatch(EncryptionChanges::explains)
-                        || (needsItsKey && changesValueOfKey(server, after)));
-        if (!lost.isEmpty()) {
-            warnings.add(new DataLoss.EncryptionKeyLost(lost));
+        List<ServerName> withOtherValue =
+                findServers(servers, server -> needsItsKey && changesValueOfKey(server, after));
+        if (!withOtherValue.isEmpty()) {
+            warnings.add(new DataLoss.EncryptionKeyLost(
+                    withOtherValue,
+                    "Its variable has another value here, which may be a mistake. Put a new key into a new variable."));
+        }
+        List<ServerName> refilled = findRefilled(effects, after, servers);
+        if (!refilled.isEmpty()) {
+            findLimitation(topology, after, refilled)
+                    .ifPresent(cause -> warnings.add(new DataLoss.EncryptionKeyLost(refilled, cause)));
         }
         List<ServerName> unverified =
                 findServers(servers, server -> needsItsKey && server.changesSetting(KEY_UNVERIFIED));
@@ -80,6 +100,23 @@ final class EncryptionChanges {
             warnings.add(new IncompleteComparison.EncryptionKeyUnverified(unverified));
         }
         return warnings;
+    }
+
+    private static Optional<String> findLimitation(
+            ResolvedTopology topology, ClusterModel cluster, List<ServerName> refilled) {
+        if (!cluster.name().equals(topology.backbone().name())) {
+            return Optional.of(
+                    "No plan restarts the servers of a leaf cluster. Back up its streams, and restore them on empty stores.");
+        }
+        Map<String, Long> voters =
+                cluster.voters().stream().collect(Collectors.groupingBy(ServerModel::cluster, Collectors.counting()));
+        if (cluster.voters().stream()
+                .anyMatch(server ->
+                        refilled.contains(server.name()) && voters.getOrDefault(server.cluster(), 0L) < MIN_SERVERS)) {
+            return Optional.of(
+                    "A server must restart empty while two others of its cluster have its streams. Add servers, or back up the streams and restore them on empty stores.");
+        }
+        return Optional.empty();
     }
 
     /** Only a driver that inspects hosts sees that the variable with the key gets another value. */

@@ -20,6 +20,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Servers get the new route credentials, and dial those that follow with the {@link PreviousRouteCredentials}.
  *   <li>Servers list all old and new addresses, while these or the authorization change.
  *   <li>Servers restart with the previous TLS of the routes, so that the last stage only reloads.
- *   <li>Servers trust both CAs, first with the previous certificates and then with the new ones.
+ *   <li>Routes and gateways get another CA through {@link AuthorityStages}.
  * </ol>
  *
  * <p>New accounts get their imports in a second stage if that saves a restart.
@@ -53,10 +54,38 @@ public final class IntermediateStages {
      * @param stages those before the one with the declared configurations
      * @param obstacles why there is no way; empty if there is one
      */
-    public record Result(List<Stage> stages, List<Warning> obstacles) {}
+    public record Result(List<Stage> stages, List<Warning> obstacles) {
+        /** Returns a change as the plan makes it. With a stage for the imports, every setting is reloaded. */
+        ServerChange asPlanned(ServerChange change) {
+            return savesRestart() && change.effect() == Effect.RESTART
+                    ? new ServerChange(
+                            change.name(),
+                            change.cluster(),
+                            Effect.RELOAD,
+                            asPlanned(change.settings()),
+                            asPlanned(change.accountSettings()),
+                            change.former())
+                    : change;
+        }
+
+        List<ClassifiedChange> asPlanned(List<ClassifiedChange> settings) {
+            var inStages = ReloadTable.Verdict.reload("the imports follow in a second stage");
+            return settings.stream()
+                    .map(setting -> savesRestart() && !setting.verdict().isReloadable()
+                            ? new ClassifiedChange(
+                                    setting.change(), inStages, ServerChange.ReloadGap.NONE, setting.keys())
+                            : setting)
+                    .toList();
+        }
+
+        private boolean savesRestart() {
+            return stages.stream()
+                    .anyMatch(stage -> !stage.configuration().newAccounts().isEmpty());
+        }
+    }
 
     /** Ends a derivation. Its message completes the sentence "No plan has these stages, because". */
-    private static final class ImpossibleException extends Exception {
+    static final class ImpossibleException extends Exception {
         ImpossibleException(String cause) {
             super(cause);
         }
@@ -149,9 +178,6 @@ public final class IntermediateStages {
     }
 
     private Optional<String> findLimitation(List<ServerChange> changes) {
-        if (cluster.isMirroredSite() || cluster.isSuperCluster()) {
-            return Optional.of("the topology has several clusters");
-        }
         if (target.source().acceptsOtherConfigurations()) {
             return Optional.of("the topology accepts other configurations than the compiled ones (IV108)");
         }
@@ -228,28 +254,34 @@ public final class IntermediateStages {
         List<Warning> obstacles = search.warnings();
         Map<ServerName, HostPort> formerAddresses = search.findFormerAddresses();
         RouteTls tls = chooseTls(changes).orElse(null);
+        RouteTls gatewayTls = new AuthorityStages("gateway", cluster, previous)
+                .findNext(changes)
+                .orElse(null);
         List<ServerName> closed = search.findServersWithOtherCredentials();
         if (!closed.isEmpty()) {
             PreviousRouteCredentials credentials = new RouteCredentialStages(cluster, this::findRunningConfiguration)
                     .find(closed, formerAddresses)
                     .orElseThrow(() ->
                             new ImpossibleException("the servers do not all require one route user with a password"));
-            Stream<HostPort> addresses = cluster.servers().stream()
-                    .map(server -> closed.contains(server.name())
-                            ? server.routeAddress()
-                            : formerAddresses.getOrDefault(server.name(), server.routeAddress()));
+            Stream<Route> addresses = cluster.servers().stream()
+                    .map(server -> Route.to(
+                            server,
+                            closed.contains(server.name())
+                                    ? server.routeAddress()
+                                    : formerAddresses.getOrDefault(server.name(), server.routeAddress()),
+                            cluster));
             return new Stage(
-                    IntermediateConfiguration.withPreviousCredentials(credentials, toRoutes(addresses), tls),
+                    IntermediateConfiguration.withPreviousCredentials(
+                                    credentials, addresses.distinct().toList(), tls)
+                            .withGatewayTls(gatewayTls),
                     credentials.order());
         }
         boolean needsAllRoutes = obstacles.stream()
                 .anyMatch(obstacle -> obstacle instanceof RouteWarning.RouteAuthorizationWithSeeds
                         || obstacle instanceof RouteWarning.RouteAddressesChanged);
-        List<Route> routes = needsAllRoutes
-                ? toRoutes(Stream.concat(
-                        cluster.servers().stream().map(ServerModel::routeAddress), formerAddresses.values().stream()))
-                : List.of();
-        return new Stage(IntermediateConfiguration.withRoutes(routes, tls), findRunningServers());
+        List<Route> routes = needsAllRoutes ? listAllRoutes(formerAddresses) : List.of();
+        return new Stage(
+                IntermediateConfiguration.withRoutes(routes, tls).withGatewayTls(gatewayTls), findRunningServers());
     }
 
     private List<ServerName> findRunningServers() {
@@ -258,8 +290,14 @@ public final class IntermediateStages {
                 .toList();
     }
 
-    private static List<Route> toRoutes(Stream<HostPort> addresses) {
-        return addresses.distinct().map(Route::to).toList();
+    private List<Route> listAllRoutes(Map<ServerName, HostPort> formerAddresses) {
+        Stream<Route> former = formerAddresses.entrySet().stream()
+                .map(entry -> Route.to(cluster.server(entry.getKey()).orElseThrow(), entry.getValue(), cluster));
+        return Stream.concat(
+                        cluster.servers().stream().map(server -> Route.to(server, server.routeAddress(), cluster)),
+                        former)
+                .distinct()
+                .toList();
     }
 
     private Optional<ConfBlock> findRunningConfiguration(ServerName name) {
@@ -285,52 +323,12 @@ public final class IntermediateStages {
         if (switches.contains(How.ADDED)) {
             return Optional.of(RouteTls.OFF);
         }
+        var authorities = new AuthorityStages("cluster", cluster, previous);
         if (switches.contains(How.REMOVED)) {
-            TlsBlock tls = findPreviousTls();
+            TlsBlock tls = authorities.findPrevious();
             return Optional.of(RouteTls.of(tls, tls.caFile()));
         }
-        List<ServerChange> withOldCertificates =
-                changes.stream().filter(change -> findNewCa(change).isPresent()).toList();
-        if (withOldCertificates.isEmpty()) {
-            return Optional.empty();
-        }
-        TlsBlock declared = cluster.tls().forKind("cluster");
-        String bundle = declared == null ? null : declared.caBundleFile();
-        if (declared == null || bundle == null) {
-            throw new ImpossibleException(
-                    "it needs a file with both CAs; set `tls.cluster.ca_bundle_file` to its path on the servers");
-        }
-        checkCanBeStored(declared);
-        boolean trustBoth = withOldCertificates.stream()
-                .allMatch(change -> findNewCa(change)
-                        .orElseThrow()
-                        .before()
-                        .equals(cluster.server(change.name()).orElseThrow().expandPlaceholders(bundle)));
-        return Optional.of(RouteTls.of(trustBoth ? declared : findPreviousTls(), bundle));
-    }
-
-    private static Optional<SettingChange> findNewCa(ServerChange change) {
-        return change.settings().stream()
-                .filter(setting ->
-                        setting.keys().stream().anyMatch(key -> key.key().equals(StagedChanges.ROUTE_CA)))
-                .map(ClassifiedChange::change)
-                .findFirst();
-    }
-
-    private TlsBlock findPreviousTls() throws ImpossibleException {
-        TlsBlock tls = previous == null ? null : previous.backbone().tls().forKind("cluster");
-        if (tls == null) {
-            throw new ImpossibleException(
-                    "the previous certificates of the routes are unknown; pass the previous topology with `--from OLD`");
-        }
-        checkCanBeStored(tls);
-        return tls;
-    }
-
-    private static void checkCanBeStored(TlsBlock tls) throws ImpossibleException {
-        if (tls.certificates().size() > 1 || !tls.extra().entries().isEmpty()) {
-            throw new ImpossibleException("`tls.cluster` has several certificates or `extra` settings");
-        }
+        return authorities.findNext(changes);
     }
 
     private List<ServerChange> after(Stage stage, List<ServerChange> changes) {

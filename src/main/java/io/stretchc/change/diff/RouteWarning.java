@@ -75,8 +75,17 @@ public sealed interface RouteWarning extends Warning {
         public String text() {
             return Messages.joinLines("""
                     The CA and the certificates of the routes cannot be changed in one step. Updated servers and the
-                    others would reject each other's connections. Apply three separate changes: a `ca_file` with
-                    both CAs, then the new certificates, then a `ca_file` with only the new CA.""");
+                    others would reject each other's connections.""");
+        }
+    }
+
+    /** The CA and the certificates of the gateways are replaced in one step. */
+    record GatewayCertificatesChanged() implements HasStages {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                    The CA and the certificates of the gateways cannot be changed in one step. Updated servers and those of
+                    the other clusters would reject each other's connections.""");
         }
     }
 
@@ -131,8 +140,7 @@ public sealed interface RouteWarning extends Warning {
             return Messages.format("""
                     %s cannot be changed one server at a time. Updated servers and those of the other clusters would
                     reject each other's gateways, and the meta group could lose its quorum. Plan an outage: stop all
-                    servers, and start them with their compiled configurations. To replace a CA without one, apply
-                    three separate changes: a `ca_file` with both CAs, the new certificates, and only the new CA.""", settings);
+                    servers, and start them with their compiled configurations.""", settings);
         }
     }
 }

@@ -45,6 +45,22 @@ public sealed interface SettingWarning extends Warning {
         }
     }
 
+    /** Servers get another encryption key, or none. */
+    record EncryptionKeyChanged(List<ServerName> servers) implements SettingWarning {
+        @Override
+        public Kind kind() {
+            return Kind.STREAMS;
+        }
+
+        @Override
+        public String text() {
+            return Messages.format("""
+                    All streams on %s will be copied again, because the JetStream encryption key changes. The plan
+                    restarts one server at a time with an empty store, and needs `--approve`. Streams and durable consumers
+                    with fewer than three replicas get three meanwhile.""", Messages.quoteAfterNoun("server", servers));
+        }
+    }
+
     /** Servers are upgraded or downgraded. */
     record VersionChanged(ServerVersion before, ServerVersion after) implements SettingWarning {
         @Override

@@ -38,8 +38,9 @@ final class StagedChanges {
     private static final String ROUTE_PASSWORD = "cluster.authorization.password";
     private static final Set<String> ROUTE_CREDENTIALS = Set.of("cluster.authorization.user", ROUTE_PASSWORD);
     static final String ROUTE_TLS = "cluster.tls";
-    static final String ROUTE_CA = "cluster.tls.ca_file" + ChangedKeys.WITH_CERTIFICATE;
+    private static final String ROUTE_CA = "cluster.tls.ca_file" + ChangedKeys.WITH_CERTIFICATE;
     private static final String GATEWAY = "gateway.";
+    private static final String GATEWAY_CA = "gateway.tls.ca_file" + ChangedKeys.WITH_CERTIFICATE;
     private static final String GATEWAY_PASSWORD = "gateway.authorization.password";
 
     private final MeasuredEffects effects;
@@ -91,6 +92,9 @@ final class StagedChanges {
         }
         if (keys.remove(ROUTE_ADDRESS)) {
             findIsolatedServers().ifPresent(warnings::add);
+        }
+        if (keys.contains(GATEWAY_CA) && cluster.isSuperCluster()) {
+            warnings.add(new RouteWarning.GatewayCertificatesChanged());
         }
         keys.removeIf(key -> key.startsWith(GATEWAY));
         findGatewayWarning().ifPresent(warnings::add);
@@ -273,7 +277,7 @@ final class StagedChanges {
             keys.add(GATEWAY_PASSWORD);
         }
         return keys.stream()
-                .filter(key -> key.startsWith(GATEWAY))
+                .filter(key -> key.startsWith(GATEWAY) && !key.equals(GATEWAY_CA))
                 .map(StagedChanges::nameInTopology)
                 .toList();
     }

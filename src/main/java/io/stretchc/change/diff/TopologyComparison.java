@@ -17,6 +17,7 @@ import io.stretchc.recovery.plan.converge.ForeseenRefusals;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,13 @@ public record TopologyComparison(
         List<HiddenStream> hidden = refusals.isEmpty() ? foreseen.hiddenStreams() : List.of();
         var warnings = new ArrayList<>(ChangeWarnings.of(this, before, after, servers, accounts, streams, hidden));
         refusals.forEach(refusal -> warnings.add(RefusedChange.of(refusal)));
+        IntermediateStages.Result way =
+                new IntermediateStages(this, after, before, server -> Optional.empty()).derive(servers);
+        String backbone = after.backbone().name();
+        servers.replaceAll(change -> change.cluster().equals(backbone) ? way.asPlanned(change) : change);
+        accounts.replaceAll(change -> change.cluster().equals(backbone)
+                ? new TopologyDiff.Accounts(backbone, way.asPlanned(change.settings()), change.permissions())
+                : change);
         SurvivalTable survivalBefore = survival.apply(before);
         SurvivalTable survivalAfter = survival.apply(after);
         warnings.addAll(ToleranceComparison.warnings(survivalBefore, survivalAfter));
@@ -143,7 +151,12 @@ public record TopologyComparison(
 
     /** Returns why servers of the backbone could not read their stores after these changes; empty if they can. */
     public List<Warning> findEncryptionObstacles(List<ServerChange> servers, ResolvedTopology after) {
-        return EncryptionChanges.warnings(effectsOn(after), after.backbone(), servers);
+        return EncryptionChanges.findObstacles(effectsOn(after), after, after.backbone(), servers);
+    }
+
+    /** Returns the servers of the backbone that must restart empty, because they lose their encryption key. */
+    public List<ServerName> findRefilledServers(List<ServerChange> servers, ResolvedTopology after) {
+        return EncryptionChanges.findRefilled(effectsOn(after), after.backbone(), servers);
     }
 
     /** Compares the observed servers of the backbone with a topology. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param previousCredentials null if servers dial each other with the declared credentials
  * @param routes the addresses that each server lists as routes; empty for the declared ones
  * @param routeTls null for the declared TLS of the routes
+ * @param gatewayTls null for the declared TLS of the gateways
  * @param newAccounts the accounts that neither import nor are imported from yet
  * @param hiddenStreams those that clients cannot reach while they are replaced
  */
@@ -30,6 +31,9 @@ public record IntermediateConfiguration(
         @JsonProperty("route_tls") @Stored(optional = true) @Nullable
         RouteTls routeTls,
 
+        @JsonProperty("gateway_tls") @Stored(optional = true) @Nullable
+        RouteTls gatewayTls,
+
         @JsonProperty("new_accounts") @Stored(optional = true)
         List<String> newAccounts,
 
@@ -38,39 +42,50 @@ public record IntermediateConfiguration(
     /** The topology as it is declared, which the stages after an intermediate one return to. */
     public static final IntermediateConfiguration NONE = withoutImportsOf(List.of());
 
-    private static final String CLUSTER = "cluster";
-
     /** Returns the configuration in which servers require the declared credentials, and dial some with others. */
     public static IntermediateConfiguration withPreviousCredentials(
             PreviousRouteCredentials previous, List<Route> routes, @Nullable RouteTls tls) {
-        return new IntermediateConfiguration(previous, routes, tls, List.of(), List.of());
+        return new IntermediateConfiguration(previous, routes, tls, null, List.of(), List.of());
     }
 
     /** Returns the configuration in which routes have their declared credentials. */
     public static IntermediateConfiguration withRoutes(List<Route> routes, @Nullable RouteTls tls) {
-        return new IntermediateConfiguration(null, routes, tls, List.of(), List.of());
+        return new IntermediateConfiguration(null, routes, tls, null, List.of(), List.of());
     }
 
     /** Returns the configuration in which new accounts are not connected to any other. */
     public static IntermediateConfiguration withoutImportsOf(List<String> accounts) {
-        return new IntermediateConfiguration(null, List.of(), null, accounts, List.of());
+        return new IntermediateConfiguration(null, List.of(), null, null, accounts, List.of());
     }
 
     /** Returns the configuration in which streams are replaced. */
     public static IntermediateConfiguration hiding(List<HiddenStream> streams) {
-        return new IntermediateConfiguration(null, List.of(), null, List.of(), streams);
+        return new IntermediateConfiguration(null, List.of(), null, null, List.of(), streams);
     }
 
-    /** An address in the list of routes. */
+    /** Returns this configuration with other files for the gateways; null for the declared ones. */
+    public IntermediateConfiguration withGatewayTls(@Nullable RouteTls tls) {
+        return new IntermediateConfiguration(previousCredentials, routes, routeTls, tls, newAccounts, hiddenStreams);
+    }
+
+    /**
+     * An address in the list of routes.
+     *
+     * @param cluster in a super-cluster, the one whose servers list it; otherwise null
+     */
     public record Route(
             @JsonProperty("host") String host,
-            @JsonProperty("port") int port) {
-        public static Route to(HostPort address) {
-            return new Route(address.host(), address.port());
+            @JsonProperty("port") int port,
+
+            @JsonProperty("cluster") @Stored(optional = true) @Nullable
+            String cluster) {
+        /** Returns the route to a server at one of its addresses. */
+        public static Route to(ServerModel server, HostPort address, ClusterModel cluster) {
+            return new Route(address.host(), address.port(), cluster.isSuperCluster() ? server.cluster() : null);
         }
     }
 
-    /** Whether the routes use TLS, and with which files. */
+    /** Whether the routes or the gateways use TLS, and with which files. */
     public record RouteTls(
             @JsonProperty("enabled") boolean isEnabled,
 
@@ -90,19 +105,19 @@ public record IntermediateConfiguration(
             return new RouteTls(/* isEnabled= */ true, files.certFile(), files.keyFile(), caFile);
         }
 
-        private String describe() {
+        private String describe(String link) {
             if (!isEnabled) {
-                return "without route TLS";
+                return "without " + link + " TLS";
             }
-            return "with the route certificate " + certFile + (caFile == null ? "" : " and the CA " + caFile);
+            return "with the " + link + " certificate " + certFile + (caFile == null ? "" : " and the CA " + caFile);
         }
 
-        private Tls applyTo(Tls declared) {
+        private Tls applyTo(Tls declared, String kind) {
             var blocks = new LinkedHashMap<>(declared.blocks());
-            TlsBlock other = blocks.remove(CLUSTER);
+            TlsBlock other = blocks.remove(kind);
             if (isEnabled && certFile != null && keyFile != null) {
                 blocks.put(
-                        CLUSTER,
+                        kind,
                         new TlsBlock(
                                 List.of(new TlsBlock.KeyPairFiles(certFile, keyFile)),
                                 /* listsCertificates= */ false,
@@ -125,7 +140,7 @@ public record IntermediateConfiguration(
                 cluster.memberClusters().stream()
                         .map(member -> withRoutes(member, cluster))
                         .toList(),
-                routeTls == null ? cluster.tls() : routeTls.applyTo(cluster.tls()));
+                applyTo(cluster.tls()));
         Access access = cluster.access();
         return new ResolvedTopology(
                 topology.source(),
@@ -141,6 +156,11 @@ public record IntermediateConfiguration(
                 topology.doubts());
     }
 
+    private Tls applyTo(Tls declared) {
+        Tls withRoutes = routeTls == null ? declared : routeTls.applyTo(declared, "cluster");
+        return gatewayTls == null ? withRoutes : gatewayTls.applyTo(withRoutes, "gateway");
+    }
+
     private AccountSpec withImports(AccountSpec account) {
         return account.withImports(account.imports().stream()
                 .filter(entry -> !newAccounts.contains(account.name().text()) && !newAccounts.contains(entry.account()))
@@ -148,7 +168,7 @@ public record IntermediateConfiguration(
     }
 
     private MemberCluster withRoutes(MemberCluster member, ClusterModel cluster) {
-        if (routes.isEmpty()) {
+        if (routes.isEmpty() || member.routes().isEmpty()) {
             return member;
         }
         String variable =
@@ -156,6 +176,8 @@ public record IntermediateConfiguration(
         return new MemberCluster(
                 member.name(),
                 routes.stream()
+                        .filter(route ->
+                                route.cluster() == null || member.name().equals(route.cluster()))
                         .map(route -> new HostPort(route.host(), route.port()))
                         .toList(),
                 member.gateways(),
@@ -172,7 +194,10 @@ public record IntermediateConfiguration(
             parts.add("with routes to all addresses");
         }
         if (routeTls != null) {
-            parts.add(routeTls.describe());
+            parts.add(routeTls.describe("route"));
+        }
+        if (gatewayTls != null) {
+            parts.add(gatewayTls.describe("gateway"));
         }
         if (!newAccounts.isEmpty()) {
             parts.add("without imports to or from new accounts");

@@ -285,6 +285,9 @@ final class KubernetesDriver implements ServerRuntime {
 
     @Override
     public Outcome configure(ConfigureServer action, boolean isReachable) {
+        if (action.emptiesStore()) {
+            return restartEmpty(hosts.cluster().server(action.server()).orElseThrow());
+        }
         return attempt(action, (server, objects) -> {
             var unused = requireFile(server, objects);
             install(server, objects, server.configurationWith(action.tags(), objects));

@@ -290,6 +290,9 @@ public final class SshDriver implements ServerRuntime {
 
     @Override
     public Outcome configure(ConfigureServer action, boolean isReachable) {
+        if (action.emptiesStore()) {
+            return restartEmpty(hosts.cluster().server(action.server()).orElseThrow());
+        }
         return attempt(() -> {
             ServerLocation location = locator.locate(action);
             CompiledServer server = locator.compiled(location);

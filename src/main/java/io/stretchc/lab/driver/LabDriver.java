@@ -17,7 +17,9 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
@@ -92,6 +94,23 @@ public record LabDriver(
             Processes.stopCleanly(server);
             lab.start(List.of(server));
             return acted("Restarted", action.server(), "");
+        });
+    }
+
+    @Override
+    public Outcome configure(ConfigureServer action, boolean isReachable) {
+        if (!action.emptiesStore()) {
+            return LocalDriver.super.configure(action, isReachable);
+        }
+        return withServer(action.server(), Role.SERVER, (lab, server) -> {
+            if (LocalDriver.writeTags(server, new RetagServer(action.server(), action.tags()))
+                    instanceof Outcome.Failed failure) {
+                return failure;
+            }
+            Processes.stopCleanly(server);
+            lab.wipe(List.of(server));
+            lab.start(List.of(server));
+            return acted("Restarted", action.server(), " with an empty store");
         });
     }
 

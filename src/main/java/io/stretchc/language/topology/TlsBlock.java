@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificates in the order of the topology; the first is presented unless another matches the requested name
  * @param listsCertificates whether they are declared as the list {@code certs}, which older versions do not have
- * @param caBundleFile the previous and the new CA of the routes, for the stages between them
+ * @param caBundleFile the previous and the new CA of routes or gateways, for the stages between them
  */
 public record TlsBlock(
         List<KeyPairFiles> certificates,

@@ -75,7 +75,11 @@ public final class HostInstructions {
     /** Says how to deploy the configuration, and how to make the server use it. */
     public String configure(ServerModel model, ConfigureServer action) {
         String activation = action.restart()
-                ? "restart nats-server with " + describeRestartSignal(version) + ", keeping its store"
+                ? "restart nats-server with " + describeRestartSignal(version)
+                        + (action.emptiesStore()
+                                ? ", and rename the directory `jetstream` in " + model.storeDir()
+                                        + " while it is stopped"
+                                : ", keeping its store")
                 : reload(action.server());
         return deploy(model, action) + "; then " + activation;
     }

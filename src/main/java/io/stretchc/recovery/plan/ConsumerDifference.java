@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -67,11 +68,10 @@ public record ConsumerDifference(ConsumerSpec declared, Kind kind, List<StreamSe
         return ConsumerSpec.filtersOf(setting -> JsonText.parseOrMissing(values.getOrDefault(setting, "")));
     }
 
-    /** Returns whether an update changes nothing but the filter, and takes no subject from it. */
-    public boolean onlyWidensFilter() {
-        return kind == Kind.UPDATE
-                && changes.stream().allMatch(change -> ConsumerEdit.FILTERS.contains(change.setting()))
-                && !narrowsFilter();
+    /** Returns this update with only some of its changes. */
+    public ConsumerDifference withChanges(Predicate<StreamSettingChange> isKept) {
+        return new ConsumerDifference(
+                declared, kind, changes.stream().filter(isKept).toList());
     }
 
     /**

@@ -70,7 +70,12 @@ final class PlanTitle {
     private Optional<String> listChanges() {
         addServers("add", Action::startedServer);
         addServers("remove", PlanTitle::removedServer);
-        addServers("restart", action -> action.rebootedServers().isEmpty() ? action.restartedServer() : null);
+        addServers("change the encryption key of", action -> action.restartsEmpty() ? action.server() : null);
+        addServers(
+                "restart",
+                action -> action.rebootedServers().isEmpty() && !action.restartsEmpty()
+                        ? action.restartedServer()
+                        : null);
         add(
                 "reboot",
                 "host",

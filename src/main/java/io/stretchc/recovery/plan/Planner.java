@@ -206,6 +206,12 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         PlanningContext observed = PlanningContext.ofChange(current, scenario::changes);
         Optional<ServerModel> stranded = StrandedServer.find(observed)
                 .filter(server -> scenario.reconfigured().contains(server.name()));
+        if (scenario.keyChange() != null && stranded.isPresent()) {
+            return new PlanResult.Refused(List.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                    The encryption key cannot be changed while a server is down, because the others restart empty.
+
+                    If an `apply` has stopped it, run that again. Otherwise start the server with the key of its store.""")));
+        }
         if (stranded.isPresent()) {
             Scenario.Converge limited = scenario.limitedToServers(stranded.get().name());
             return planIfAllowed(

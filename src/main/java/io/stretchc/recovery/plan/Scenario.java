@@ -503,6 +503,7 @@ public sealed interface Scenario {
      * @param configurationChanges the values of the changed settings that are not in {@code observed}
      * @param lostServers the declared servers that a failover has removed, or replaced with stand-ins; they stay away
      * @param reboot the servers whose hosts reboot
+     * @param keyChange null unless servers of {@code restart} lose their encryption key
      */
     @JsonTypeName("converge")
     record Converge(
@@ -538,7 +539,10 @@ public sealed interface Scenario {
             @JsonProperty("lost_servers") @Stored(optional = true)
             List<ServerName> lostServers,
 
-            @JsonProperty("reboot") @Stored(optional = true) List<ServerName> reboot)
+            @JsonProperty("reboot") @Stored(optional = true) List<ServerName> reboot,
+
+            @JsonProperty("key_change") @Stored(optional = true) @Nullable
+            KeyChange keyChange)
             implements Scenario {
         /** Stands in {@link #settings} for all settings of accounts, which all servers share. */
         public static final String ACCOUNTS = "accounts";
@@ -567,7 +571,8 @@ public sealed interface Scenario {
                     droppedSettings,
                     configurationChanges,
                     List.of(),
-                    List.of());
+                    List.of(),
+                    null);
         }
 
         /** Creates a change without the values of its settings. */
@@ -620,7 +625,8 @@ public sealed interface Scenario {
                     droppedSettings,
                     configurationChanges,
                     lostServers,
-                    reboot);
+                    reboot,
+                    keyChange);
         }
 
         /** Returns this change extended by resetting these stream settings to their defaults. */
@@ -637,7 +643,8 @@ public sealed interface Scenario {
                     dropped,
                     configurationChanges,
                     lostServers,
-                    reboot);
+                    reboot,
+                    keyChange);
         }
 
         /** Returns this change with the old and new values of its settings. */
@@ -654,7 +661,8 @@ public sealed interface Scenario {
                     droppedSettings,
                     changes,
                     lostServers,
-                    reboot);
+                    reboot,
+                    keyChange);
         }
 
         /** Returns this change for a cluster that has failed over from these servers. */
@@ -671,7 +679,8 @@ public sealed interface Scenario {
                     droppedSettings,
                     configurationChanges,
                     lost,
-                    reboot);
+                    reboot,
+                    keyChange);
         }
 
         /** Returns only the changes of configurations, with a restart for a server that cannot reload. */
@@ -695,7 +704,26 @@ public sealed interface Scenario {
                     List.of(),
                     configurationChanges,
                     lostServers,
-                    List.of());
+                    List.of(),
+                    keyChange);
+        }
+
+        /** Returns this change with servers that restart empty. */
+        public Converge with(@Nullable KeyChange change) {
+            return new Converge(
+                    reload,
+                    restart,
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    observed,
+                    droppedSettings,
+                    configurationChanges,
+                    lostServers,
+                    reboot,
+                    change);
         }
 
         /** Returns this change followed by a reboot of the hosts of these servers. */
@@ -712,7 +740,8 @@ public sealed interface Scenario {
                     droppedSettings,
                     configurationChanges,
                     lostServers,
-                    servers);
+                    servers,
+                    keyChange);
         }
 
         /** Returns this change with a restart for those of the given servers that would reload. */
@@ -730,7 +759,8 @@ public sealed interface Scenario {
                     droppedSettings,
                     configurationChanges,
                     lostServers,
-                    reboot);
+                    reboot,
+                    keyChange);
         }
 
         /** The servers that get a new configuration. */

@@ -143,14 +143,21 @@ public final class PlanGoal {
                 .toList();
     }
 
-    /** Returns the servers that may start on an empty store although no step says so: it is new, or in another place. */
+    /** Returns the servers that may start on an empty store although no step says so: it is new, elsewhere, or for another key. */
     public Set<ServerName> findServersWithNewStores() {
         return plan.steps().stream()
                 .flatMap(step -> Stream.ofNullable(step.action().server()))
                 .distinct()
                 .filter(server -> scenario.isFirstDeployment()
+                        || losesKey(server)
                         || changedSettings(server).stream().anyMatch(STORE_SETTINGS::contains))
                 .collect(Collectors.toSet());
+    }
+
+    private boolean losesKey(ServerName server) {
+        return scenario instanceof Scenario.Converge change
+                && change.keyChange() != null
+                && change.keyChange().servers().contains(server);
     }
 
     /** Returns the first entry of the plan's journal. */

@@ -576,6 +576,14 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             return refusedReload(action.server());
         }
         Node tagged = node.withTags(action.tags());
+        if (action.emptiesStore()) {
+            if (world.streams().values().stream()
+                    .anyMatch(stream -> stream.peers().keySet().equals(Set.of(action.server())))) {
+                return refused(ViolationCause.MESSAGES_LOST, action.server() + " has the only replica of a stream");
+            }
+            World restarted = restart(node, tagged.afterStart()).world();
+            return new Done(restarted.mapStreams(stream -> stream.withEmptyStoresOn(List.of(action.server()))));
+        }
         return action.restart() ? restart(node, tagged.afterStart()) : new Done(world.with(tagged.afterReload()));
     }
 

@@ -7,6 +7,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.recovery.plan.KeyChange;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.ExpectedEndState.FullyReplicated;
 import io.stretchc.recovery.simulate.ExpectedEndState.ServerGoal;
@@ -223,6 +224,9 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                                     s.replicas(),
                                     topology.placementCluster(s).orElse(null))));
         }
+        Stream.ofNullable(converge.keyChange())
+                .flatMap(change -> change.originals().stream())
+                .forEach(this::expectRestored);
         if (converge.partial()) {
             return endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);
         }
@@ -230,6 +234,15 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                 NO_STANDBY,
                 FullyReplicated.ALL,
                 converge.lostServers().isEmpty() ? Expectation.FULLY_CONVERGED : failedOver());
+    }
+
+    /** A successor plan begins with the replicas that its predecessor has added. */
+    private void expectRestored(KeyChange.Original original) {
+        StreamGroup stream = start.streams().get(original.stream());
+        if (original.consumer() == null && stream != null && stream.replicas() > original.replicas()) {
+            streams.putIfAbsent(
+                    stream.id(), new ExpectedEndState.StreamGoal(original.tags(), original.replicas(), null));
+        }
     }
 
     /** The original of a running stand-in is among the standbys of a world. */

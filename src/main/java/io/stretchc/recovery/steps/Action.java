@@ -2,6 +2,7 @@ package io.stretchc.recovery.steps;
 
 import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -220,6 +221,16 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
     /** Returns whether the action starts a server whose store must be empty. */
     default boolean needsEmptyStore() {
         return false;
+    }
+
+    /** Returns whether a running server stops, and starts again with an empty store. */
+    default boolean restartsEmpty() {
+        return is(Trait.RESTARTS_SERVER) && is(Trait.EMPTIES_STORE);
+    }
+
+    /** Returns whether the action leaves an interest stream with limits retention. */
+    default boolean suspendsRetention() {
+        return settingChanges().contains(StreamEdit.toLimitsRetention());
     }
 
     /** Returns the server that the action stops permanently. */

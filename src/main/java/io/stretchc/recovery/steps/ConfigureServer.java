@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param restart whether the server is restarted with its store. If false, its version can reload all changed settings
  * @param role {@link Role#STAND_IN} for a stand-in, which has the name of a lost server; null for any other server
  * @param intermediate a phrase for how the configuration of this stage differs from the topology; null if it does not
+ * @param emptiesStore whether the restart sets the store aside, because the configuration has another encryption key
  */
 @JsonTypeName("configure_server")
 public record ConfigureServer(
@@ -39,11 +40,14 @@ public record ConfigureServer(
         Role role,
 
         @JsonProperty("intermediate") @Stored(optional = true) @Nullable
-        String intermediate)
+        String intermediate,
+
+        @JsonProperty("empties_store") @Stored(optional = true)
+        boolean emptiesStore)
         implements Action.OnServer {
     /** Creates the action for the declared configuration. */
     public ConfigureServer(ServerName server, List<String> tags, boolean restart, @Nullable Role role) {
-        this(server, tags, restart, role, null);
+        this(server, tags, restart, role, null, /* emptiesStore= */ false);
     }
 
     /** Creates the action for a regular server. */
@@ -65,7 +69,8 @@ public record ConfigureServer(
     public String title() {
         String subject = NameLists.describeServer(Objects.requireNonNullElse(role, Role.SERVER), server);
         return (restart ? "Restart " : "Reload ") + subject + " "
-                + Objects.requireNonNullElse(intermediate, "with its new configuration");
+                + Objects.requireNonNullElse(intermediate, "with its new configuration")
+                + (emptiesStore ? " (empty store)" : "");
     }
 
     @Override
@@ -78,6 +83,9 @@ public record ConfigureServer(
         Set<Trait> traits = EnumSet.of(NEEDS_DRIVER, CHANGES_MEMBERS, RETAGS_SERVER, CONFIGURES_SERVER);
         // A reload is never skipped: a server that has reloaded since the plan was made may have read another file.
         traits.add(restart ? RESTARTS_SERVER : NEVER_SKIPPED);
+        if (emptiesStore) {
+            traits.add(Trait.EMPTIES_STORE);
+        }
         return traits;
     }
 

@@ -16,9 +16,12 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamEditOptions;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import java.util.Collections;
@@ -185,7 +188,11 @@ public sealed interface StreamAction extends Action
         }
     }
 
-    /** Creates a stream that the topology declares and the cluster does not have ({@code STREAM.CREATE}). */
+    /**
+     * Creates a stream that the topology declares and the cluster does not have ({@code STREAM.CREATE}).
+     *
+     * @param hasLimitsRetention whether an interest stream keeps all messages until a later step, when it has its consumers
+     */
     @JsonTypeName("create_stream")
     record CreateStream(
             StreamId stream,
@@ -193,8 +200,27 @@ public sealed interface StreamAction extends Action
             @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
 
             @JsonProperty("cluster") @Stored(optional = true) @Nullable
-            String cluster)
+            String cluster,
+
+            @JsonProperty("limits_retention") @Stored(optional = true)
+            boolean hasLimitsRetention)
             implements StreamAction {
+        /** Creates the action for the declared retention. */
+        public CreateStream(StreamId stream, int replicas, List<String> tags, @Nullable String cluster) {
+            this(stream, replicas, tags, cluster, /* hasLimitsRetention= */ false);
+        }
+
+        @Override
+        public boolean suspendsRetention() {
+            return hasLimitsRetention;
+        }
+
+        /** Returns the configuration to send. */
+        public String requestFor(StreamSpec spec) {
+            String declared = StreamRequest.of(spec, tags, cluster);
+            return hasLimitsRetention ? StreamEdit.apply(declared, List.of(StreamEdit.toLimitsRetention())) : declared;
+        }
+
         /** Creates the action outside a super-cluster. */
         public CreateStream(StreamId stream, int replicas, List<String> tags) {
             this(stream, replicas, tags, null);

@@ -186,7 +186,9 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
             details.add("deploy the new configuration");
         }
         details.replaceAll(detail -> DIGEST.matcher(detail).replaceAll("$1"));
-        if (action.restart() && details.size() > 1) {
+        if (action.emptiesStore()) {
+            details.add("restart the server with an empty store");
+        } else if (action.restart() && details.size() > 1) {
             details.add("restart the server"); // Any of the changes may be the one that needs it.
         } else {
             details.set(0, details.get(0) + (action.restart() ? " (restart)" : " (reload)"));

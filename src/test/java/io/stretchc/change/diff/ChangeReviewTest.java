@@ -49,8 +49,14 @@ class ChangeReviewTest {
     }
 
     @Test
-    void aLostEncryptionKeyIsCritical() {
-        String encrypted = STRETCH.replace("defaults:\n", "defaults:\n  extra: { jetstream: { key: { env: A } } }\n");
+    void aKeyChangeThatNoPlanMakesIsCritical() {
+        String encrypted = """
+                format: 1
+                cluster: { name: C, server_version: 2.15.4 }
+                defaults:
+                  extra: { jetstream: { key: { env: A } } }
+                sites: [{ name: a, servers: [{ name: n1, host: h1 }] }]
+                """;
         String after = encrypted.replace("env: A }", "env: B }");
 
         assertThat(review(encrypted, after).findings()).singleElement().satisfies(finding -> {

@@ -28,14 +28,16 @@ class EncryptionChangesTest {
             key: { env: A } | prev_key: { env: A }
             EK: { env: A }  | key: { env: B }, prev_key: { env: C }
             """)
-    void losingTheKeyIsRefused(String before, String after) {
-        var lost = new DataLoss.EncryptionKeyLost(
-                List.of(new ServerName("a1"), new ServerName("a2"), new ServerName("a3")));
-
-        assertThat(obstacles(before, after)).containsExactly(lost);
+    void serversThatLoseTheirKeyAreRefilledIfThereAreThree(String before, String after) {
+        assertThat(obstacles(before, after)).isEmpty();
         assertThat(Diffs.of(TOPOLOGY.formatted(before), TOPOLOGY.formatted(after), null)
                         .warnings())
-                .contains(lost);
+                .contains(new SettingWarning.EncryptionKeyChanged(
+                        List.of(new ServerName("a1"), new ServerName("a2"), new ServerName("a3"))));
+
+        String pair = TOPOLOGY.replace(", { name: a3, host: h3 }", "");
+        assertThat(Diffs.of(pair.formatted(before), pair.formatted(after), null).warnings())
+                .hasAtLeastOneElementOfType(DataLoss.EncryptionKeyLost.class);
     }
 
     @ParameterizedTest

@@ -72,6 +72,9 @@ final class IntermediateStagesTest {
                 + "  - { name: NEWS, exports: [{ stream: news }], users: [{ user: news, password: { env: PW } }] }\n";
 
         assertThat(review(OLD, after)).contains("without imports to or from new accounts");
+        assertThat(Diffs.of(OLD, after, null).servers())
+                .isNotEmpty()
+                .allMatch(change -> change.effect() == ServerChange.Effect.RELOAD);
         assertThat(review(OLD, after.replace("news, password: { env: PW }", "news, password: { env: OTHER }")))
                 .isEmpty();
     }

@@ -26,7 +26,8 @@ final class RefusedChangeTest {
             A                                     | A, storage: memory                                | cannot be updated in place
             A                                     | A, retention: workqueue                           | cannot be updated in place
             A, deny_delete: true                  | A, deny_delete: false                             | cannot be updated in place
-            A, allow_direct: false                | A, allow_direct: true; M, mirror: { name: A }, mirror_direct: true | `mirror_direct` follows
+            A, allow_direct: false                | A, allow_direct: true; M, mirror: { name: A }, mirror_direct: true |
+            A, allow_direct: false                | A, allow_direct: false; M, mirror: { name: A }, mirror_direct: true | `mirror_direct` follows
             A, consumers: [{ name: c, max_ack_pending: 50 }] | A, consumer_limits: { max_ack_pending: 5 } | exceeds `consumer_limits`
             A, max_consumers: 1, consumers: [{ name: c }]    | A, max_consumers: 1, consumers: [{ name: d }] | cannot get its new consumers
             A, retention: workqueue, consumers: [{ name: c }] | A, retention: workqueue, consumers: [{ name: d }] | the undeclared consumer `c`

@@ -52,7 +52,8 @@ class WarningTest {
             warnings.add(new DataLoss.StreamsEndangered(new StreamsAtRisk(change, List.of("n1"))));
         }
         warnings.addAll(List.of(
-                new DataLoss.EncryptionKeyLost(servers),
+                new DataLoss.EncryptionKeyLost(servers, "Add servers."),
+                new SettingWarning.EncryptionKeyChanged(servers),
                 new DataLoss.StreamsDeleted(List.of("APP/foo")),
                 new DataLoss.ConsumerPositionsLost(
                         "APP/foo",
@@ -69,6 +70,7 @@ class WarningTest {
                 new MembershipWarning.ClustersRetired(List.of("B", "C")),
                 new IncompleteComparison.ManagedElsewhere(List.of("B")),
                 new FileWarning.GatewayVariablesOutdated(List.of("GW_B")),
+                new RouteWarning.GatewayCertificatesChanged(),
                 new RouteWarning.GatewaySecurityChanged(List.of("gateway.authorization")),
                 new SettingWarning.DomainChanged("", "hub"),
                 new SettingWarning.UniqueTagChanged("unique:", "rack:"),

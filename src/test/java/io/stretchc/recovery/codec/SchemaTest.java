@@ -188,7 +188,11 @@ class SchemaTest {
             return number(0);
         }
         if (type == int.class || type == Integer.class) {
-            return with(number(minimumSize), "maximum", RecordValidator.MAX_COUNT);
+            Map<String, Object> count = with(number(minimumSize), "maximum", RecordValidator.MAX_COUNT);
+            // A required count that is unknown is written as an empty text.
+            return type == Integer.class && !field.optional()
+                    ? with(new LinkedHashMap<>(), "oneOf", List.of(count, constant("", "")))
+                    : count;
         }
         if (type == Duration.class) {
             return with(number(0), "maximum", RecordValidator.MAX_SECONDS);

@@ -160,7 +160,7 @@ public final class ClusterSteps {
     }
 
     /** Waits until a crash can no longer make these servers go back to an earlier placement of their streams. */
-    StepDraft awaitMetaSnapshot(List<ServerName> servers) {
+    public StepDraft awaitMetaSnapshot(List<ServerName> servers) {
         return sequence.draft("await-meta-snapshot", new AwaitMetaSnapshot(servers))
                 .ensures(new MetaSnapshotSaved(servers))
                 .timeout(MetaSnapshotSaved.TIME_TO_SAVE.multipliedBy(2))

@@ -179,16 +179,21 @@ final class PlanAssembler {
             if (stream != null
                     && step.action().is(Trait.CREATES_STREAM)
                     && step.action().backup() == null) {
-                context.declaredStreams().find(stream.account(), stream.name()).ifPresent(this::completeNewStream);
+                context.declaredStreams()
+                        .find(stream.account(), stream.name())
+                        .ifPresent(spec -> completeNewStream(spec, step.action()));
             }
         });
     }
 
-    private void completeNewStream(StreamSpec stream) {
+    private void completeNewStream(StreamSpec stream, Action creation) {
         for (ConsumerSpec consumer : stream.presentConsumers()) {
             builder.consumers()
                     .create(StreamId.of(stream), consumer)
                     .addWithReason("The topology declares this consumer.");
+        }
+        if (creation.suspendsRetention()) {
+            streamSteps.addInterestRetention(StreamId.of(stream));
         }
         if (stream.config().settings().isSet(StreamRequest.SEALED)) {
             streamSteps.addSealing(stream);

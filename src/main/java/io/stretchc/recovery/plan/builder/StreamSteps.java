@@ -8,7 +8,6 @@ import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamEditOptions;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
@@ -367,15 +366,50 @@ public final class StreamSteps {
     // Creating and editing
 
     public StepDraft create(StreamSpec spec, List<String> tags) {
-        var stream = StreamId.of(spec);
-        String cluster = context.streamClusters().ofNewStream(spec);
-        return draft("create", new CreateStream(stream, spec.replicas(), tags, cluster))
+        return create(
+                spec,
+                new CreateStream(
+                        StreamId.of(spec),
+                        spec.replicas(),
+                        tags,
+                        context.streamClusters().ofNewStream(spec)));
+    }
+
+    /** Like {@link #create}, but an interest stream keeps what it copies from its origins before it has its consumers. */
+    public StepDraft createKeepingCopies(StreamSpec spec, List<String> tags) {
+        boolean wouldDiscard = spec.config().retention().equals("interest")
+                && !spec.config().origins().isEmpty()
+                && !spec.presentConsumers().isEmpty()
+                && !context.cluster().isMirroredSite()
+                && ServerFact.RETENTION_CHANGES.isTrueFor(context.version());
+        return create(
+                spec,
+                new CreateStream(
+                        StreamId.of(spec),
+                        spec.replicas(),
+                        tags,
+                        context.streamClusters().ofNewStream(spec),
+                        wouldDiscard));
+    }
+
+    private StepDraft create(StreamSpec spec, CreateStream action) {
+        StreamId stream = action.stream();
+        return draft("create", action)
                 .requires(new MetaLeaderElected())
                 .ensures(new StreamFullyReplicated(stream, spec.replicas(), 0))
                 .safe("delete the stream, if it is still empty")
-                .manually(
-                        "a response without \"error\"",
-                        commands.createStream(stream, StreamRequest.of(spec, tags, cluster)));
+                .manually("a response without \"error\"", commands.createStream(stream, action.requestFor(spec)));
+    }
+
+    /** Adds the update that gives a new stream its declared interest retention. */
+    void addInterestRetention(StreamId stream) {
+        draft("edit", EditStream.of(stream, List.of(StreamEdit.toInterestRetention())))
+                .requires(new MetaLeaderElected())
+                .ensures(new StreamCurrent(stream, 1, 0))
+                .disruptive("set `retention: limits`")
+                .manually("run `" + commands.forStream(stream, "edit -f --retention=interest") + "`")
+                .addWithReason(
+                        "The stream was created with limits retention, to keep its copies until it had its consumers.");
     }
 
     /** Adds the update that seals a new stream. nats-server does not create one sealed. */

@@ -257,7 +257,7 @@ public final class PlacementSearch {
 
     /**
      * Returns the number of replicas that a stream should have: the declared number; else the higher number that an
-     * earlier plan recorded, if its home can hold that many; else the current number.
+     * earlier plan recorded, or a lower one if only that fits, if its home can hold that many; else the current number.
      */
     public int preferredReplicas(StreamAssessment stream) {
         return context.declarationOf(stream)
@@ -267,9 +267,12 @@ public final class PlacementSearch {
     }
 
     private Optional<Integer> findRecordedReplicas(StreamAssessment stream) {
+        List<String> home = findHomeTags(stream).orElse(stream.tags());
+        boolean outgrowsHome =
+                !Tag.areEquivalent(home, stream.tags()) && !forStream(stream).canHold(home, stream.replicas());
         return OriginalPlacement.originalReplicas(stream.state().config().json())
-                .filter(recorded -> recorded > stream.replicas()
-                        && forStream(stream).canHold(findHomeTags(stream).orElse(stream.tags()), recorded));
+                .filter(recorded -> (recorded > stream.replicas() || outgrowsHome)
+                        && forStream(stream).canHold(home, recorded));
     }
 
     /**

@@ -51,8 +51,8 @@ record ConsumerChangeRules(
                     A new filter of consumer `%s` could lose messages of the interest stream `%s`. On this version of
                     nats-server, all replicas but one would discard the new messages that only this consumer needs.
 
-                    Add a consumer with the new filter under another name, and declare this one absent in a later change. Or
-                    upgrade first: `stretchc explain --versions` lists the affected versions.""", difference.name(), StreamId.of(stream)));
+                    Declare this consumer absent, and one with the new filter under another name.
+                    `stretchc explain --versions` lists the affected versions.""", difference.name(), StreamId.of(stream)));
     }
 
     boolean skipsFollowers(ConsumerDifference difference) {
@@ -70,7 +70,7 @@ record ConsumerChangeRules(
                         Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
         Work queue `%s` would reject the new filters of %s: each overlaps the old filter of another.
 
-        Apply two separate changes: first give one of them a filter that no other has.""", StreamId.of(stream), order.deadlocked()));
+        Declare one of them absent, and again under a new name. A work queue keeps its unacknowledged messages.""", StreamId.of(stream), order.deadlocked()));
     }
 
     private long count(ConsumerDifference.Kind kind) {

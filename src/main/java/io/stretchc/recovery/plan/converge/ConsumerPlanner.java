@@ -19,13 +19,11 @@ import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StepDraft;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.recovery.steps.ShellWord;
-import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * Plans the steps that give an existing stream its declared consumers. Deletions come first and creations last, because
- * a stream can limit the number of its consumers, and a work queue rejects overlapping filters. Only wider filters
- * precede an edit that gives the stream new subjects or sources, so that no consumer moves past their first messages.
+ * a stream can limit the number of its consumers, and a work queue rejects overlapping filters. {@link EarlyConsumerChanges}
+ * precede the edit of the stream.
  */
 final class ConsumerPlanner {
     private static final String DELIVER_SUBJECT = "deliver_subject";
@@ -48,7 +46,7 @@ final class ConsumerPlanner {
     private final StreamSpec spec;
     private final List<ConsumerDifference> differences;
     private final ConsumerChangeRules rules;
-    private final List<ConsumerDifference> earlyWidenings;
+    private final EarlyConsumerChanges early;
 
     /**
      * Compares the consumers of a stream with their declarations.
@@ -72,11 +70,7 @@ final class ConsumerPlanner {
         var order = ConsumerOrder.of(stream.state(), spec, found);
         differences = order.differences();
         rules = new ConsumerChangeRules(stream.state(), spec, order, context.runningVersions());
-        earlyWidenings = edit.changesInput() && canWidenFirst()
-                ? differences.stream()
-                        .filter(ConsumerDifference::onlyWidensFilter)
-                        .toList()
-                : List.of();
+        early = new EarlyConsumerChanges(stream.state(), spec, differences, edit, context.runningVersions());
     }
 
     /** The settings of a consumer that no server has loaded can be compared only after a restart has brought it back. */
@@ -97,15 +91,6 @@ final class ConsumerPlanner {
                 .consumer(difference.name())
                 .filter(consumer -> context.unloaded().isSuspected(stream.state(), consumer))
                 .isPresent();
-    }
-
-    /** In a work queue, a wider filter may have to wait until another consumer has released its subjects. */
-    private boolean canWidenFirst() {
-        boolean mayOverlap = stream.state().config().isWorkQueue()
-                && differences.stream()
-                        .anyMatch(difference -> difference.kind().losesPosition() || difference.narrowsFilter());
-        return !mayOverlap
-                && context.runningVersions().stream().allMatch(ServerFact.FILTERS_INDEPENDENT_OF_SUBJECTS::isTrueFor);
     }
 
     /** Returns what {@code validate} cannot find, because it depends on the consumers that run. */
@@ -140,12 +125,17 @@ final class ConsumerPlanner {
 
     /** Adds the steps that precede the edit of the stream. */
     void addEarlySteps(PlanBuilder steps, PlanFindings findings) {
-        earlyWidenings.forEach(difference -> addUpdate(difference, steps, findings));
+        addSteps(early.findEarly(), steps, findings);
     }
 
     /** Adds the other steps, with their entries in the loss report. */
     void addSteps(PlanBuilder steps, PlanFindings findings) {
-        for (ConsumerDifference difference : Lists.without(differences, earlyWidenings)) {
+        addSteps(early.findRemaining(), steps, findings);
+        findDeletedMessages().ifPresent(findings::addLoss);
+    }
+
+    private void addSteps(List<ConsumerDifference> selected, PlanBuilder steps, PlanFindings findings) {
+        for (ConsumerDifference difference : selected) {
             switch (difference.kind()) {
                 case DELETE -> addDeletion(difference, steps, findings);
                 case UPDATE -> addUpdate(difference, steps, findings);
@@ -157,7 +147,6 @@ final class ConsumerPlanner {
                 case UNKNOWN -> throw new IllegalStateException("The plan was refused for " + difference.name());
             }
         }
-        findDeletedMessages().ifPresent(findings::addLoss);
     }
 
     private void addDeletion(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {

@@ -26,6 +26,7 @@ import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
+import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.builder.StreamMoves;
 import io.stretchc.recovery.plan.context.DerivedStandIns;
 import io.stretchc.recovery.plan.context.Lists;
@@ -71,7 +72,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Start the new servers, and cordon those that will leave so that they get no new replicas.
  *   <li>Reload, then restart, the servers whose configuration changes. A reload may tell a server the new address of
  *       one that restarts. A server keeps a tag that it is to lose as long as a stream's placement has it. Then reboot
- *       the selected hosts.
+ *       the selected hosts. {@link StoreRefills} restarts those that lose their encryption key.
  *   <li>Widen the filters that await new subjects. Edit the streams that give up subjects, create the missing ones,
  *       origins before their mirrors, and edit the others.
  *   <li>Move the streams whose placement changes, and then remove the tags that were kept for them.
@@ -93,6 +94,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private final Scenario.Converge change;
     private final StreamTargets targets;
     private final HostReboots reboots;
+    private final StoreRefills refills;
     private final OriginReplacements replacedOrigins;
     private final List<ServerModel> joiningMembers;
     private final List<ServerName> leavingMembers;
@@ -114,6 +116,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         change = scenario;
         deletedStreams = streamsToDelete;
         reboots = new HostReboots(context, scenario.reboot());
+        refills = new StoreRefills(context, scenario, placements, steps, moves);
         replacedOrigins = new OriginReplacements(context, scenario::changes);
         targets = new StreamTargets(context, placements, scenario.lostServers());
         joiningMembers = context.cluster().voters().stream()
@@ -199,7 +202,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
         context.streams().forEach(this::checkDisplacedReplicasHaveServers);
         context.streams().forEach(this::checkPartialChangeHasEnoughServers);
-        streamEdits.forEach(edit -> edit.findRefusals().forEach(findings::addRefusal));
+        MirrorDirect mirrorDirect = MirrorDirect.of(context, change::changes);
+        streamEdits.forEach(edit -> edit.findRefusals(mirrorDirect).forEach(findings::addRefusal));
         consumerChanges.forEach(consumers -> consumers.findRefusals().forEach(findings::addRefusal));
         var connected = new ConnectedStreamConflicts(context);
         context.declaredStreams().all().stream()
@@ -207,9 +211,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .forEach(spec -> connected.refuseName(spec).ifPresent(findings::addRefusal));
         SubjectClaims.findRefusals(context, findClaims(), replacedOrigins.origins())
                 .forEach(findings::addRefusal);
-        findMissingStreams()
-                .forEach(spec -> MirrorDirect.of(context).refuseCreation(spec).ifPresent(findings::addRefusal));
+        findMissingStreams().forEach(spec -> mirrorDirect.refuseCreation(spec).ifPresent(findings::addRefusal));
         checkAccountLimits();
+        refills.check(limits, findings);
         reboots.findRefusals().forEach(findings::addRefusal);
     }
 
@@ -242,8 +246,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     /**
-     * This plan installs no other version. It tolerates a difference only if an upgrade has begun or arbiters run for
-     * an evacuated site, because an upgrade may then need this plan first.
+     * This plan installs no other version. It tolerates a difference only if an upgrade has begun, arbiters run for an
+     * evacuated site or it is a stage for the servers alone, because an upgrade may then need this plan first.
      */
     private void checkDeclaredVersionRuns() {
         ServerVersion declared = context.cluster().version();
@@ -256,6 +260,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
         ServerVersion running = versions.get(0);
         boolean isOutdated = Upgrades.isUpgrade(declared, running);
+        if (!isOutdated && context.input().source().isAmongIntermediates()) {
+            return;
+        }
         String remedy = isOutdated
                 ? "Set `server_version: " + running + "` in the topology, then run this command again."
                 : "Upgrade first: " + SuggestedCommands.plan("--upgrade-to", List.of(declared)) + ".";
@@ -404,6 +411,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         retainedTags.forEach(this::removeRetainedTags);
         context.streams(this::keepsPlacement).forEach(this::moveToGoal);
 
+        refills.restoreConsumers();
         consumerChanges.forEach(consumers -> consumers.addSteps(steps, findings));
         removeServers(serversToRemove());
         if (retiresCluster()) {
@@ -508,16 +516,16 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         var members = new TreeSet<>(running);
         members.addAll(ServerModel.names(Lists.without(joiningMembers, findServersOfNewClusters())));
         var order = new RollingRestart(context, steps, members);
+        refills.addSteps(
+                findFixedOrder().isPresent() ? List.of() : refills.findDrained(),
+                servers -> restartInOrder(order, servers),
+                findings);
+        List<ServerName> restarted = refills.servers().isEmpty() ? change.restart() : List.of();
+        if (restarted.isEmpty() && reboots.isEmpty()) {
+            return;
+        }
         Runnable addRestarts = () -> {
-            Optional.ofNullable(context.input().source().intermediate())
-                    .map(IntermediateConfiguration::previousCredentials)
-                    .ifPresentOrElse(
-                            previous -> order.restartInFixedOrder(
-                                    previous.order().stream()
-                                            .filter(change.restart()::contains)
-                                            .toList(),
-                                    this::configureServer),
-                            () -> order.restart(change.restart(), this::configureServer));
+            restartInOrder(order, restarted);
             reboots.addSteps(order, steps.servers());
         };
         if (reboots.hasSharedHost()) {
@@ -525,6 +533,20 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         } else {
             withThirdReplicas(addRestarts);
         }
+    }
+
+    private Optional<List<ServerName>> findFixedOrder() {
+        return Optional.ofNullable(context.input().source().intermediate())
+                .map(IntermediateConfiguration::previousCredentials)
+                .map(previous -> previous.order());
+    }
+
+    private void restartInOrder(RollingRestart order, List<ServerName> servers) {
+        findFixedOrder()
+                .ifPresentOrElse(
+                        fixed -> order.restartInFixedOrder(
+                                fixed.stream().filter(servers::contains).toList(), this::configureServer),
+                        () -> order.restart(servers, this::configureServer));
     }
 
     private void withoutThirdReplicas(Runnable addRestarts) {
@@ -542,8 +564,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         if (model == null || observed == null) {
             return; // It leaves, or it joins with its new configuration.
         }
+        boolean emptiesStore = refills.servers().contains(server);
         List<String> retained = obsoleteTags(server).stream()
-                .filter(tag -> context.streams().stream().anyMatch(stream -> dropsTag(stream, tag)))
+                .filter(tag -> !emptiesStore && context.streams().stream().anyMatch(stream -> dropsTag(stream, tag)))
                 .toList();
         String reason = explainConfiguring(server);
         if (!retained.isEmpty()) {
@@ -557,8 +580,14 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 Lists.concat(model.tags(), retained),
                 change.restart().contains(server),
                 context.isRunningStandIn(server) ? Role.STAND_IN : null,
-                context.input().source().describeIntermediate());
-        steps.servers().configure(model, action, observed, serversThatMustBeUp).addWithReason(reason);
+                context.input().source().describeIntermediate(),
+                emptiesStore);
+        StepDraft step = steps.servers().configure(model, action, observed, serversThatMustBeUp);
+        if (emptiesStore) {
+            refills.addRestart(server, step);
+        } else {
+            step.addWithReason(reason);
+        }
     }
 
     private String explainConfiguring(ServerName server) {
@@ -588,8 +617,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         Backup backup = context.input().backups().get(id);
         String reason = "The stream is in the topology, but not in the cluster.";
         if (backup == null) {
-            steps.streams().create(spec, tags).addWithReason(reason);
-
+            steps.streams().createKeepingCopies(spec, tags).addWithReason(reason);
         } else {
             steps.streams().restore(id, spec.replicas(), tags, backup).addWithReason(reason);
             findings.addLoss(LossEntry.withoutSurvivor(id, spec.replicas(), "").restoredFrom(backup));
@@ -649,6 +677,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
      */
     private boolean isInScope(StreamAssessment stream) {
         return change.changes(stream.id())
+                || refills.findReplicasToRestore(stream).isPresent()
                 || stream.peers().stream().anyMatch(leavingMembers::contains)
                 || change.onlyServers().stream()
                         .flatMap(server -> obsoleteTags(server).stream())
@@ -660,7 +689,12 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private int finalReplicas(StreamAssessment stream) {
-        return canChangePeers(stream) ? targets.replicas(stream) : stream.replicas();
+        if (!canChangePeers(stream)) {
+            return stream.replicas();
+        }
+        return refills.findReplicasToRestore(stream)
+                .filter(original -> context.declarationOf(stream).isEmpty())
+                .orElseGet(() -> targets.replicas(stream));
     }
 
     private boolean canChangePeers(StreamAssessment stream) {

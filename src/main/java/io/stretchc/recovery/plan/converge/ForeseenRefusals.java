@@ -76,7 +76,8 @@ public final class ForeseenRefusals {
                     .filter(stream -> stream.config().isKnown())
                     .forEach(stream -> existing.put(StreamId.of(stream), stream));
         }
-        mirrorDirect = new MirrorDirect(id -> Optional.ofNullable(existing.get(id)), new DeclaredStreamIndex(after));
+        mirrorDirect = new MirrorDirect(
+                id -> Optional.ofNullable(existing.get(id)), new DeclaredStreamIndex(after), id -> true);
         hiddenStreams = after.source().streams().stream()
                 .flatMap(spec -> findReplacement(spec).stream())
                 .flatMap(pending -> pending.replacement().hiddenStreams().stream())

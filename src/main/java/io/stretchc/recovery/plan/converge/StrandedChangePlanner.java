@@ -80,7 +80,8 @@ public final class StrandedChangePlanner extends AbstractScenarioPlanner {
                     tags,
                     change.restart().contains(server),
                     context.isRunningStandIn(server) ? Role.STAND_IN : null,
-                    context.input().source().describeIntermediate());
+                    context.input().source().describeIntermediate(),
+                    /* emptiesStore= */ false);
             steps.servers()
                     .configure(model.get(), action, observed.get(), serversThatMustBeUp)
                     .addWithReason("The server has another configuration than the topology.");

@@ -89,39 +89,55 @@ final class StreamEditPlanner {
     }
 
     /** Returns the reasons why the stream cannot get its declared settings. */
-    List<Refusal> findRefusals() {
-        return new StreamEditRules(stream.state(), spec, changes, context.version(), MirrorDirect.of(context))
-                .findRefusals();
+    List<Refusal> findRefusals(MirrorDirect mirrorDirect) {
+        return new StreamEditRules(stream.state(), spec, changes, context.version(), mirrorDirect).findRefusals();
     }
 
-    /** Adds the edit that gives up subjects, if there is one. It has all changes unless it must wait for subjects. */
+    /**
+     * Adds the edit that others depend on, if there is one: it gives up subjects, or sets the {@code allow_direct} that a mirror
+     * follows. The former has all changes unless it must wait for subjects.
+     */
     void addReleasingStep(PlanBuilder steps, PlanFindings findings, SubjectClaims claims) {
         Optional<StreamSettingChange> release = findSeparateRelease(claims);
         if (release.isPresent()) {
             describeDisruptions(changes).forEach(findings::warn);
             steps.streams()
-                    .edit(stream, List.of(release.get()))
+                    .edit(stream, Lists.concat(List.of(release.get()), findChangeForMirrors()))
                     .disruptive("restore the previous subjects")
                     .addWithReason("Streams exchange subjects, so each first gives up its own. Until a later step gives"
                             + " these to the other stream, their publishers get an error.");
         } else if (releasesSubjects()) {
             addStep(steps, findings, changes);
+        } else if (!findChangeForMirrors().isEmpty()) {
+            steps.streams()
+                    .edit(stream, findChangeForMirrors())
+                    .safe("restore the previous setting")
+                    .addWithReason("`mirror_direct` of its mirrors follows `allow_direct` of this stream.");
         }
     }
 
     /** Adds the edit with the changes that {@link #addReleasingStep} has left, if there are any. */
     void addRemainingStep(PlanBuilder steps, PlanFindings findings, SubjectClaims claims) {
         Optional<StreamSettingChange> release = findSeparateRelease(claims);
+        List<StreamSettingChange> remaining = Lists.without(changes, findChangeForMirrors());
         if (release.isPresent()) {
             addStep(
                     steps,
                     findings,
-                    changes.stream()
+                    remaining.stream()
                             .map(change -> change.following(release.get()))
                             .toList());
-        } else if (!releasesSubjects() && !changes.isEmpty()) {
-            addStep(steps, findings, changes);
+        } else if (!releasesSubjects() && !remaining.isEmpty()) {
+            addStep(steps, findings, remaining);
         }
+    }
+
+    /** Returns the change that the mirrors of this stream need before they are created or edited. */
+    private List<StreamSettingChange> findChangeForMirrors() {
+        return changes.stream()
+                .filter(change ->
+                        change.setting().equals(MirrorDirect.OF_ORIGIN) && MirrorDirect.isFollowed(spec, context))
+                .toList();
     }
 
     private Optional<StreamSettingChange> findSeparateRelease(SubjectClaims claims) {
@@ -217,6 +233,10 @@ final class StreamEditPlanner {
         return changes.stream()
                 .map(StreamSettingChange::field)
                 .anyMatch(List.of("subjects", "subject_transform", "sources")::contains);
+    }
+
+    boolean changes(String setting) {
+        return changes.stream().anyMatch(change -> change.setting().equals(setting));
     }
 
     private boolean releasesSubjects() {

@@ -8,6 +8,8 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.compile.StreamUpdateRules;
+import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
@@ -51,7 +53,7 @@ record StreamEditRules(
         return refusals;
     }
 
-    /** nats-server rejects limits below the values of a consumer, and a plan edits consumers after their stream. */
+    /** nats-server rejects limits below the values of a consumer. {@link EarlyConsumerChanges} lower the declared ones. */
     private Stream<String> findExceededConsumerLimits() {
         if (changes.stream().noneMatch(change -> change.setting().equals(ConsumerLimits.SETTING))) {
             return Stream.empty();
@@ -61,9 +63,13 @@ record StreamEditRules(
 
     private Stream<String> findExceededLimits(ConsumerState consumer) {
         var settings = new StreamSettings(consumer.json());
+        Optional<ConsumerSpec> declared = spec.consumer(consumer.name());
         Stream<String> exceeded = ConsumerLimits.findExceeded(spec, settings::get).stream()
+                .filter(setting -> declared.filter(lowered -> lowered.presence() == Presence.ABSENT
+                                || lowered.settings().isStated(setting))
+                        .isEmpty())
                 .map(setting -> Messages.format(
-                        "`%s` of consumer `%s` exceeds `consumer_limits`; lower it in an earlier change",
+                        "`%s` of consumer `%s` exceeds `consumer_limits`; declare the consumer with a lower value",
                         setting, consumer.name()));
         if (ServerFact.UNSET_CONSUMER_LIMITS_IGNORED.isTrueFor(version)) {
             return exceeded;
@@ -112,6 +118,6 @@ record StreamEditRules(
         return mirrorDirect
                 .findContradictingOrigin(spec)
                 .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.quote(origin)
-                        + "; change the origin first, with `--target`");
+                        + "; declare the origin with the same value");
     }
 }

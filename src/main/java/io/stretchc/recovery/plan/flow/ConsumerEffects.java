@@ -89,16 +89,8 @@ final class ConsumerEffects {
         String remedy = isWorkQueue()
                 ? "To have them delivered, keep the filter and add a consumer for the new subjects. Or declare this consumer absent, and again under a new name."
                 : "To have them delivered, keep the filter and add a consumer for the new subjects.";
-        if (!mayPassNewCopies()) {
-            return effect(outcomeOfMissing(), Cause.FILTER_WIDENED, count, remedy);
-        }
         return effect(
-                outcomeOfMissing(),
-                Cause.FILTER_WIDENED,
-                MessageCount.UNKNOWN,
-                count.isNone()
-                        ? "To have them delivered, apply the filter first, and the source in a later change."
-                        : remedy);
+                outcomeOfMissing(), Cause.FILTER_WIDENED, mayPassNewCopies() ? MessageCount.UNKNOWN : count, remedy);
     }
 
     /** A new source copies its backlog while the consumer still has its old filter. */
@@ -179,7 +171,7 @@ final class ConsumerEffects {
                         Outcome.SKIPPED,
                         Cause.CONSUMER_RECREATED,
                         countUnprocessedExcept(List.of()).orFewer(),
-                        "To keep them, add the new consumer under another name, and declare this one absent in a later change.")
+                        "To keep them, declare this consumer absent, and the new one under another name.")
                 : effect(
                         Outcome.SKIPPED,
                         Cause.CONSUMER_RECREATED,

@@ -10,8 +10,10 @@ import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,18 +22,29 @@ import org.jspecify.annotations.Nullable;
  * @param state null if the step creates the stream
  * @param config the configuration after the step
  * @param changes what the step changes in an existing stream
+ * @param changedConsumers those that earlier steps create, or give their declared filters
  */
-record CopyingChange(StreamSpec spec, @Nullable StreamState state, JsonNode config, List<StreamSettingChange> changes) {
-    static CopyingChange ofCreation(StreamSpec spec) {
-        return new CopyingChange(spec, null, JsonText.parseOrMissing(StreamRequest.of(spec, List.of())), List.of());
+record CopyingChange(
+        StreamSpec spec,
+        @Nullable StreamState state,
+        JsonNode config,
+        List<StreamSettingChange> changes,
+        List<String> changedConsumers) {
+    static CopyingChange ofCreation(StreamSpec spec, Action creation) {
+        String config = StreamEdit.apply(
+                StreamRequest.of(spec, List.of()),
+                creation.suspendsRetention() ? List.of(StreamEdit.toLimitsRetention()) : List.of());
+        return new CopyingChange(spec, null, JsonText.parseOrMissing(config), List.of(), List.of());
     }
 
-    static CopyingChange ofEdit(StreamSpec spec, StreamState state, List<StreamSettingChange> changes) {
+    static CopyingChange ofEdit(
+            StreamSpec spec, StreamState state, List<StreamSettingChange> changes, List<String> changedConsumers) {
         return new CopyingChange(
                 spec,
                 state,
                 JsonText.parseOrMissing(StreamEdit.apply(state.config().json(), changes)),
-                changes);
+                changes,
+                changedConsumers);
     }
 
     StreamId stream() {
@@ -92,14 +105,18 @@ record CopyingChange(StreamSpec spec, @Nullable StreamState state, JsonNode conf
     /** Returns whether the stream retains only what a consumer matches, and later steps add to that. */
     boolean lacksInterest() {
         List<ConsumerState> consumers = state == null ? List.of() : state.consumers();
-        List<String> matched = consumers.stream()
-                .flatMap(consumer -> ConsumerEffects.filtersOf(JsonText.parseOrMissing(consumer.json())).stream())
+        List<String> matched = Stream.concat(
+                        consumers.stream().map(consumer -> JsonText.parseOrMissing(consumer.json())),
+                        spec.presentConsumers().stream()
+                                .filter(consumer -> changedConsumers.contains(consumer.name()))
+                                .map(consumer -> consumer.settings().toTree()))
+                .flatMap(consumer -> ConsumerEffects.filtersOf(consumer).stream())
                 .toList();
         List<String> declared = spec.presentConsumers().stream()
                 .flatMap(consumer ->
                         ConsumerEffects.filtersOf(consumer.settings().toTree()).stream())
                 .toList();
-        return spec.config().retention().equals("interest")
+        return config.path("retention").asText().equals("interest")
                 && !Subjects.findUncovered(declared, matched).isEmpty();
     }
 }

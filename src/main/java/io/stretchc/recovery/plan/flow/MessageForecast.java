@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.flow;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
@@ -50,12 +51,13 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
         topology.source().streams().forEach(stream -> declared.put(StreamId.of(stream), stream));
         var streams = new StreamCatalog(snapshot, declared, provider);
         var addedSources = new HashMap<StreamId, List<Source>>();
+        var changedConsumers = new HashMap<StreamId, List<String>>();
         var effects = new ArrayList<MessageEffect>();
         for (Step step : steps) {
             StreamSpec spec = declared.get(step.action().stream());
             effects.addAll(Lists.without(ofScaling.getOrDefault(step.id(), List.of()), effects));
             if (spec != null && plan.scenario().changesTopology()) {
-                findEffects(step.action(), spec, streams, plan.version(), addedSources)
+                findEffects(step.action(), spec, streams, plan.version(), addedSources, changedConsumers)
                         .filter(effect -> !effect.count().isNone() && !endsCopyOfParkedStream(effect, plan))
                         .forEach(effects::add);
             }
@@ -76,25 +78,32 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
      * Returns the effects of one action.
      *
      * @param addedSources the sources that earlier actions add to existing streams; those of this one are added to it
+     * @param changedConsumers likewise, the consumers that get their declared filters
      */
     private Stream<MessageEffect> findEffects(
             Action action,
             StreamSpec spec,
             StreamCatalog streams,
             ServerVersion version,
-            Map<StreamId, List<Source>> addedSources) {
+            Map<StreamId, List<Source>> addedSources,
+            Map<StreamId, List<String>> changedConsumers) {
         StreamId id = StreamId.of(spec);
         StreamState state = id.in(snapshot).orElse(null);
         if (state == null) {
             return action.is(Trait.CREATES_STREAM) && action.backup() == null
-                    ? SourceEffects.find(CopyingChange.ofCreation(spec), streams, version)
+                    ? SourceEffects.find(CopyingChange.ofCreation(spec, action), streams, version)
                     : Stream.empty();
         }
         if (!action.settingChanges().isEmpty()) {
-            CopyingChange edit = CopyingChange.ofEdit(spec, state, action.settingChanges());
+            CopyingChange edit = CopyingChange.ofEdit(
+                    spec, state, action.settingChanges(), changedConsumers.getOrDefault(id, List.of()));
             addedSources.merge(id, edit.added(), Lists::concat);
             return SourceEffects.find(edit, streams, version);
         }
+        action.consumerAction()
+                .filter(change -> state.consumer(change.consumer()).isEmpty()
+                        || change.changes().stream().anyMatch(edit -> ConsumerEdit.FILTERS.contains(edit.setting())))
+                .ifPresent(change -> changedConsumers.merge(id, List.of(change.consumer()), Lists::concat));
         return action.consumerAction().stream()
                 .flatMap(change -> state.consumer(change.consumer()).stream()
                         .flatMap(consumer -> new ConsumerEffects(

@@ -133,12 +133,7 @@ final class SourceEffects {
                         .orFewer()
                 : MessageCount.NONE;
         return effect(
-                Outcome.SKIPPED,
-                Cause.SOURCE_PRECEDES_CONSUMER,
-                count,
-                sample.kind() == Source.Kind.MIRROR
-                        ? "To keep them, create the mirror with `retention: limits`, and set `interest` in a later change."
-                        : "To keep them, apply the consumers first, and the source in a later change.");
+                Outcome.SKIPPED, Cause.SOURCE_PRECEDES_CONSUMER, count, "To keep them, declare `retention: limits`.");
     }
 
     /** The stream drops a copy whose message ID is within its duplicate window, so this is an upper bound. */

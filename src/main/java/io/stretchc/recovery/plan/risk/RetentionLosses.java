@@ -51,7 +51,7 @@ public final class RetentionLosses {
                 && plan.stream()
                         .map(Step::action)
                         .filter(other -> Objects.equals(other.stream(), action.stream()))
-                        .anyMatch(other -> other.settingChanges().contains(StreamEdit.toLimitsRetention()));
+                        .anyMatch(Action::suspendsRetention);
         return restoresRetention ? Optional.empty() : of(action, snapshot);
     }
 

@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,28 @@ public sealed interface ServerWarning extends PlanWarning {
                 A connected cluster may have declared cluster `%s` lost, which this topology cannot see. Its servers
                 would then acknowledge writes and could delete their replicas. Before you apply this plan, run
                 `stretchc status` with the topology of another cluster: it must name them as unreachable peers.""", cluster);
+        }
+    }
+
+    /** Servers restart empty, to get another encryption key. */
+    record StoresRefilled(List<ServerName> servers) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                For another encryption key, %s [restarts|restart] empty, one at a time, and [copies its|copy their] replicas
+                again. Streams and durable consumers with fewer than three replicas get three meanwhile. Ephemeral consumers
+                can deliver messages again. The old stores take space, and the previous key decrypts them, until you delete
+                them.""", servers);
+        }
+    }
+
+    /** Streams have no placement while servers restart empty. */
+    record PlacementSuspended(List<StreamId> streams) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format(
+                    "%s temporarily [gets replicas outside its placement|get replicas outside their placements], for lack of three servers there.",
+                    streams);
         }
     }
 

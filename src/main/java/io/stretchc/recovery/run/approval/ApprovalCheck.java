@@ -4,6 +4,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.StreamSpec;
@@ -246,6 +247,9 @@ public final class ApprovalCheck {
                     || mayDiscardLostReplicas(action.stream())
                     || (isApproved(step) && pendingActions.contains(action));
         }
+        if (onlyScalesConsumer(step) && approvedRisks.keySet().stream().anyMatch(Action::restartsEmpty)) {
+            return true; // A new consumer needs further replicas meanwhile, like the others.
+        }
         if (isApproved(step)) {
             return !isApprovedOnlyOnce(step) || pendingActions.contains(action) || !StepWork.isNeeded(step, snapshot);
         }
@@ -277,6 +281,15 @@ public final class ApprovalCheck {
     private boolean isApproved(Step step) {
         Risk risk = approvedRisks.get(step.action());
         return risk != null && (risk == Risk.IRREVERSIBLE || step.risk() != Risk.IRREVERSIBLE || stopsServers(step));
+    }
+
+    private static boolean onlyScalesConsumer(Step step) {
+        return step.risk() != Risk.IRREVERSIBLE
+                && step.action()
+                        .consumerAction()
+                        .filter(edit -> edit.changes().size() == 1
+                                && edit.changes().get(0).setting().equals(StreamRequest.REPLICAS))
+                        .isPresent();
     }
 
     private static boolean onlyMovesReplicasOrLeaders(Action action) {

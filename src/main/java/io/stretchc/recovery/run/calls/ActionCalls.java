@@ -523,8 +523,7 @@ public record ActionCalls(
                 .map(spec -> new Call(
                         create,
                         META_CHANGE_RETRY_INTERVAL,
-                        () -> sendCreate(
-                                action.stream(), create, StreamRequest.of(spec, action.tags(), action.cluster()))));
+                        () -> sendCreate(action.stream(), create, action.requestFor(spec))));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.run.guard;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +53,9 @@ public final class DependentStreams {
 
     /** Returns the further preconditions of an action in this snapshot. None of them holds. */
     public List<Condition> findUnmetConditions(Action action, ClusterSnapshot snapshot) {
+        if (action.restartsEmpty()) {
+            return findSoleReplicas(action.restartedServers(), snapshot);
+        }
         boolean stopsToEmpty = emptied.contains(action.stoppedServer());
         List<ServerName> leaving = (stopsToEmpty ? emptied : findLeavingServers(action))
                 .stream().filter(server -> snapshot.server(server).isPresent()).toList();
@@ -63,6 +68,18 @@ public final class DependentStreams {
                         && leaving.stream().anyMatch(stream::hasMember)
                         && countStaying(stream, leaving, snapshot) < (stopsToEmpty ? 1 : countNeeded(stream)))
                 .<Condition>map(stream -> new StreamCondition.StreamNotOnServers(StreamId.of(stream), leaving))
+                .toList();
+    }
+
+    /** No approval covers a loss for another encryption key, so this also protects durable consumers. */
+    private static List<Condition> findSoleReplicas(List<ServerName> emptied, ClusterSnapshot snapshot) {
+        Predicate<List<Member>> isSole =
+                members -> members.size() == 1 && members.get(0).isAnyOf(emptied);
+        return snapshot.streams().stream()
+                .filter(stream -> isSole.test(stream.members())
+                        || stream.consumers().stream()
+                                .anyMatch(consumer -> consumer.durable() && isSole.test(consumer.members())))
+                .<Condition>map(stream -> new StreamCondition.StreamNotOnServers(StreamId.of(stream), emptied))
                 .toList();
     }
 

@@ -61,14 +61,17 @@ public final class OutcomeCheck {
         }
     }
 
-    /** Returns the servers that a step reloads or restarts; none in a failover, whose writes must not wait for this. */
+    /**
+     * Returns the servers that a step reloads or restarts. There are none in a failover, whose writes must not wait for this. Nor
+     * is a server that restarts empty among them: it has no configuration to go back to, and later steps await its replicas.
+     */
     public static List<ServerName> findCheckedServers(Plan plan, Step step) {
         List<ServerName> servers = Stream.concat(
                         step.action().restartedServers().stream(),
                         Stream.ofNullable(step.action().retaggedServer()))
                 .distinct()
                 .toList();
-        return servers.isEmpty() || plan.isFailover() ? List.of() : servers;
+        return servers.isEmpty() || plan.isFailover() || step.action().restartsEmpty() ? List.of() : servers;
     }
 
     /**

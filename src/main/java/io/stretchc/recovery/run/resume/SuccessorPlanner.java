@@ -7,6 +7,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.KeyChange;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
@@ -37,6 +38,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the rest of an approved plan from the present state of the cluster. It is a pure function.
@@ -153,7 +155,18 @@ public final class SuccessorPlanner {
                 change.lostServers(),
                 change.reboot().stream()
                         .filter(server -> !rebooted.contains(server))
-                        .toList());
+                        .toList(),
+                continueKeyChange(change.keyChange(), progress, snapshot));
+    }
+
+    private static @Nullable KeyChange continueKeyChange(
+            @Nullable KeyChange change, Progress progress, ClusterSnapshot snapshot) {
+        if (change == null) {
+            return null;
+        }
+        return progress.hasAnyCall() || progress.successors() > 0
+                ? change.continuedIn(snapshot)
+                : KeyChange.of(change.servers(), snapshot);
     }
 
     /** A host reboots only once for a plan, so a step that only waits for its servers to catch up is not repeated. */
