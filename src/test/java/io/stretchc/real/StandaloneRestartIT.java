@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A standalone server has no meta group that remembers its streams, and no peer that sees what clients delete. */
 final class StandaloneRestartIT {
     private static final int PORT = 30_480;
-    private static final String TOPOLOGY = """
+    static final String TOPOLOGY = """
             format: 1
             cluster: { name: C, server_version: "%s" }
             defaults: { host: 127.0.0.1, listen: 127.0.0.1, store_dir: data }
@@ -71,7 +71,7 @@ final class StandaloneRestartIT {
         }
     }
 
-    private static Operator createOperator(Path home, String version) throws IOException {
+    static Operator createOperator(Path home, String version) throws IOException {
         var operator = new Operator(home) {
             @Override
             List<String> onOperatorMachine(List<String> command) {

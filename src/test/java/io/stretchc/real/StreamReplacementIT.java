@@ -190,6 +190,8 @@ final class StreamReplacementIT {
                 }
                 assertThat(cluster.createConsumer("ORDERS", "late")).isEmpty();
                 first.process().destroyForcibly().waitFor();
+                Files.delete(cluster.file(Operator.PLAN + ".journal.jsonl"));
+                cluster.compile();
 
                 assertThat(cluster.tryPlan().code()).isZero();
                 cluster.apply();

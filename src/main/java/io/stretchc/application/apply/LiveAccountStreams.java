@@ -175,7 +175,8 @@ record LiveAccountStreams(ApplyCluster cluster, String account, String api, Cloc
             if (info == null) {
                 return Optional.empty();
             }
-            if (!info.path("cluster").path("leader").asText().isEmpty()) {
+            if (!info.at("/cluster/leader").asText().isEmpty()
+                    || client().clusterName().isEmpty()) {
                 return Optional.of(toReading(info));
             }
             if (clock.nanos() - deadline > 0) {

@@ -88,9 +88,6 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         if (cluster.isSuperCluster() || !cluster.externalGateways().isEmpty()) {
             return obstacle("stretchc does not replace streams in a super-cluster", REVERT);
         }
-        if (cluster.voters().size() == 1) {
-            return obstacle("stretchc does not replace streams on a standalone server", REVERT);
-        }
         if (!ServerFact.MIRRORS_PROMOTED.isTrueFor(version)) {
             return obstacle(Messages.format("nats-server %s cannot promote a mirror", version), """
                     Revert the change in the topology, or set `server_version` to 2.12 or later. The plan then upgrades the \
