@@ -99,6 +99,7 @@ class PlanBaselineTest {
     void anImpossibleChangeIsRefusedAlthoughALeaderCouldMove() throws IOException {
         ClusterFixture cluster = running("after");
         cluster.stream("foo").retention = "workqueue";
+        cluster.stream("foo").more = ",\"no_ack\":true";
         cluster.stream("foo").leader = "us_1";
 
         Invocation plan = plan(cluster);

@@ -10,6 +10,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.flow.HiddenConsumers;
 import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.observe.messages.RawHeaders;
+import io.stretchc.cluster.observe.messages.RawMessage;
 import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.observe.monitoring.ConsumerReading;
 import io.stretchc.cluster.observe.monitoring.StreamDetailParser;
@@ -40,8 +41,10 @@ import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.session.CallGuard;
+import io.stretchc.recovery.stages.replace.BucketRename;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
 import io.stretchc.recovery.stages.replace.run.AccountStreams;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,8 +80,18 @@ record LiveAccountStreams(ApplyCluster cluster, String account, String api, Cloc
     }
 
     @Override
-    public RawStream messagesOf(String stream) throws QueryFault {
-        return new JnatsRawStream(client(), stream);
+    public Optional<Long> findSince(String stream, Instant time) throws QueryFault {
+        return new JnatsRawStream(client(), stream).findSince(time).map(RawMessage::sequence);
+    }
+
+    @Override
+    public List<MessageReading> readMessages(String stream, long first, long last) throws QueryFault {
+        var messages = new ArrayList<MessageReading>();
+        new JnatsRawStream(client(), stream)
+                .read(RawStream.ALL_SUBJECTS, first, last)
+                .forEachRemaining(message -> messages.add(new MessageReading(
+                        message.sequence(), message.time(), message.headers().find("Nats-Msg-Id"))));
+        return messages;
     }
 
     @Override
@@ -140,12 +153,18 @@ record LiveAccountStreams(ApplyCluster cluster, String account, String api, Cloc
     }
 
     @Override
-    public OptionalLong findUncopied(
-            String stream, RawStream copy, UnaryOperator<String> subjectInCopy, long first, long last)
-            throws QueryFault {
-        return first > last
-                ? OptionalLong.empty()
-                : new StreamComparer(client()).findUncopied(stream, copy, subjectInCopy, first, last);
+    public OptionalLong findUncopied(String stream, StreamId copy, long first, long last) throws QueryFault {
+        if (first > last) {
+            return OptionalLong.empty();
+        }
+        // A copy in another account is restored under a name that is not hidden.
+        JetStreamClient ofCopy =
+                copy.account().equals(account) ? client() : cluster.accounts().client(copy.account());
+        UnaryOperator<String> subjectInCopy = BucketRename.between(stream, copy.name())
+                .<UnaryOperator<String>>map(rename -> rename::apply)
+                .orElse(UnaryOperator.identity());
+        return new StreamComparer(client())
+                .findUncopied(stream, new JnatsRawStream(ofCopy, copy.name()), subjectInCopy, first, last);
     }
 
     @Override

@@ -24,7 +24,8 @@ public record UnreplacedStreams(PlanInput input) {
         List<Refusal> own = input.topology().source().streams().stream()
                 .filter(declared -> change.changes(StreamId.of(declared)))
                 .flatMap(declared -> PendingReplacement.find(declared, input.snapshot()).stream())
-                .map(pending -> rules.findRefusal(pending).orElseGet(() -> refuseWithoutStage(pending)))
+                .map(pending ->
+                        rules.findRefusal(pending).orElseGet(() -> ReplacementRules.refuseWithoutStage(pending)))
                 .toList();
         if (own.isEmpty()) {
             return result;
@@ -32,14 +33,5 @@ public record UnreplacedStreams(PlanInput input) {
         Stream<Refusal> unrelated =
                 others.stream().filter(refusal -> refusal.reason() != Refusal.Reason.UNSUPPORTED_CHANGE);
         return new PlanResult.Refused(Stream.concat(unrelated, own.stream()).toList());
-    }
-
-    /** Returns the refusal that only the stage of a replacement lifts. */
-    public static Refusal refuseWithoutStage(PendingReplacement pending) {
-        return new Refusal(
-                Refusal.Reason.UNSUPPORTED_CHANGE,
-                ReplacementRules.describeNeed(pending.replacement())
-                        + " Only a plan for the whole topology replaces it.",
-                "Run `stretchc plan TOPOLOGY`.");
     }
 }

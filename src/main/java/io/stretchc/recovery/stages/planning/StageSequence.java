@@ -4,11 +4,11 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.converge.UnreplacedStreams;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
+import io.stretchc.recovery.stages.replace.ReplacementRules;
 import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
@@ -104,7 +104,7 @@ public record StageSequence(List<Stage> stages, PlanResult.@Nullable Refused ref
             return List.of();
         }
         List<PendingReplacement> all = replacer.findAll();
-        return all.stream().map(UnreplacedStreams::refuseWithoutStage).anyMatch(refused.reasons()::contains)
+        return all.stream().map(ReplacementRules::refuseWithoutStage).anyMatch(refused.reasons()::contains)
                 ? all
                 : List.of();
     }

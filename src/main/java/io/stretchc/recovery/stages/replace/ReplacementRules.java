@@ -70,6 +70,14 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
                 reason, describeNeed(replacement) + " It cannot be replaced, because " + cause + ".", remedy);
     }
 
+    /** Returns the refusal that only the stage of a replacement lifts. */
+    public static Refusal refuseWithoutStage(PendingReplacement pending) {
+        return new Refusal(
+                Refusal.Reason.UNSUPPORTED_CHANGE,
+                describeNeed(pending.replacement()) + " Only a plan for the whole topology replaces it.",
+                "Run `stretchc plan TOPOLOGY`.");
+    }
+
     /** Says in a sentence why an update is not enough. */
     public static String describeNeed(StreamReplacement replacement) {
         List<String> changes = replacement.describeChanges();

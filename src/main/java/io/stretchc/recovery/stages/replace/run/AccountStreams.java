@@ -1,18 +1,17 @@
 package io.stretchc.recovery.stages.replace.run;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.UnaryOperator;
 
 /** The streams of one account, as a replacement reads and changes them. Each change passes the guard, and can be repeated. */
 public interface AccountStreams {
@@ -23,6 +22,9 @@ public interface AccountStreams {
      * @param now by the clock of the leader
      */
     record Reading(ReplacementForm form, long lastSequence, long bytes, Instant lastTime, Instant now) {}
+
+    /** A stored message, with its {@code Nats-Msg-Id}. */
+    record MessageReading(long sequence, Instant time, Optional<String> id) {}
 
     /** A consumer as its leader reports it. */
     record ConsumerReading(SiteConsumer consumer, boolean isDurable, boolean awaitsAcknowledgements) {}
@@ -43,7 +45,11 @@ public interface AccountStreams {
     /** Returns whether a parked stream has this last sequence, and no message that it has yet to store. */
     boolean endsAt(String stream, long sequence) throws QueryFault;
 
-    RawStream messagesOf(String stream) throws QueryFault;
+    /** Returns the sequence of the first message that was stored at or after a time. */
+    Optional<Long> findSince(String stream, Instant time) throws QueryFault;
+
+    /** Reads the messages in a range without a consumer. */
+    List<MessageReading> readMessages(String stream, long first, long last) throws QueryFault;
 
     /** Returns the subjects on which a stream has messages, as many as one response lists. */
     List<String> listSubjects(String stream) throws QueryFault;
@@ -51,8 +57,7 @@ public interface AccountStreams {
     StoredSequences readSequences(String stream) throws QueryFault;
 
     /** Returns the first message in a range that a stream has, and that its copy lacks or has with other contents. */
-    OptionalLong findUncopied(String stream, RawStream copy, UnaryOperator<String> subjectInCopy, long first, long last)
-            throws QueryFault;
+    OptionalLong findUncopied(String stream, StreamId copy, long first, long last) throws QueryFault;
 
     /** Reads the message IDs of an origin ahead of their registration. */
     RecentIds readMessageIds(String copy, String origin) throws QueryFault;

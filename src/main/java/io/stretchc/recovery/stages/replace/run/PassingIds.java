@@ -1,8 +1,6 @@
 package io.stretchc.recovery.stages.replace.run;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.messages.RawMessage;
-import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.RecentIds;
 import io.stretchc.recovery.run.ApplyFailure;
 import java.time.Duration;
@@ -37,24 +35,22 @@ final class PassingIds {
         session.tryFor(
                 TIME_TO_STORE,
                 () -> session.require(copy).lastSequence() >= end ? Optional.empty() : Optional.of("the last message"));
-        read(session.streams().messagesOf(copy), end, reading);
+        read(session.streams(), copy, end, reading);
     }
 
-    private void read(RawStream copy, long end, AccountStreams.Reading origin) throws QueryFault {
+    private void read(AccountStreams streams, String copy, long end, AccountStreams.Reading origin) throws QueryFault {
         if (readUpTo == 0) {
             // The message before the window shows that none is missing at its start.
-            long first = copy.findSince(startOfWindow(origin))
-                    .map(RawMessage::sequence)
-                    .orElse(end + 1);
-            readUpTo = Math.max(0, first - 2);
+            readUpTo =
+                    Math.max(0, streams.findSince(copy, startOfWindow(origin)).orElse(end + 1) - 2);
         }
-        copy.read(RawStream.ALL_SUBJECTS, readUpTo + 1, end).forEachRemaining(message -> {
+        for (AccountStreams.MessageReading message : streams.readMessages(copy, readUpTo + 1, end)) {
             if (message.sequence() > readUpTo + 1) {
                 seenSince = message.time();
             }
             readUpTo = message.sequence();
-            message.headers().find("Nats-Msg-Id").ifPresent(id -> sightings.add(new Sighting(message.time(), id)));
-        });
+            message.id().ifPresent(id -> sightings.add(new Sighting(message.time(), id)));
+        }
         if (readUpTo < end) {
             seenSince = origin.lastTime();
             readUpTo = end;

@@ -6,7 +6,7 @@ import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.recovery.stages.replace.BucketRename;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -50,16 +50,10 @@ final class ReplacementComparison {
     void compareContents(long end) throws ApplyFailure, QueryFault {
         session.await(PATIENCE, () -> {
             OptionalLong uncopied =
-                    origins.findUncopied(origin, streams.messagesOf(copy), this::subjectInCopy, compared + 1, end);
+                    origins.findUncopied(origin, new StreamId(streams.account(), copy), compared + 1, end);
             compared = uncopied.orElse(end + 1) - 1;
             return uncopied.isEmpty() ? Optional.empty() : Optional.of(describeMissing(uncopied.getAsLong()));
         });
-    }
-
-    private String subjectInCopy(String subject) {
-        return BucketRename.between(origin, copy)
-                .map(rename -> rename.apply(subject))
-                .orElse(subject);
     }
 
     /** Requires that the copy still has all messages up to a sequence, and removes the others. */

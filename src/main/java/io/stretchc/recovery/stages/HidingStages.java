@@ -1,8 +1,6 @@
-package io.stretchc.recovery.stages.replace;
+package io.stretchc.recovery.stages;
 
 import io.stretchc.compiler.resolve.IntermediateConfiguration;
-import io.stretchc.recovery.stages.Stage;
-import io.stretchc.recovery.stages.StagedPlan;
 import java.util.List;
 import java.util.Optional;
 
