@@ -12,6 +12,7 @@ import io.nats.client.Message;
 import io.nats.client.Subscription;
 import io.nats.client.api.KeyValueConfiguration;
 import io.stretchc.cli.Main;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
@@ -40,6 +41,9 @@ final class AccountMoveIT {
     private static final String ACCOUNTS = "accounts:\n";
     private static final String OPS =
             "  - { name: OPS, users: [{ user: ops, password: { env: NATS_APP_PASSWORD } }] }\n";
+    private static final String APP =
+            "  - { name: APP, users: [{ user: app, password: { env: NATS_APP_PASSWORD } }] }\n";
+    private static final String GLOBAL = APP.replace("APP,", "$G,");
     private static final String REPLICATED = "\"num_replicas\":3";
     private static final int HISTORY = 20;
 
@@ -68,6 +72,120 @@ final class AccountMoveIT {
             ops.close();
             cluster.close();
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void aStreamLeavesTheGlobalAccountWithItsUser(@TempDir Path home) throws Exception {
+        try (var cluster = startWithGlobalAccount(home, "2.15.4")) {
+            List<JsonNode> audit = createAsApp(cluster, "AUDIT");
+            moveTo(cluster, GLOBAL, "$G/AUDIT", APP.replace("APP,", "OPS,"));
+
+            CommandRun plan = cluster.tryPlan();
+            assertThat(plan.out()).as("%s", plan).contains("-/+ $G/AUDIT");
+            cluster.apply();
+
+            assertMoved(cluster, "app", audit);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theGlobalAccountKeepsItsUsersButNoStream(@TempDir Path home) throws Exception {
+        try (var cluster = startWithGlobalAccount(home, "2.12.15")) {
+            List<JsonNode> audit = createAsApp(cluster, "AUDIT");
+            moveTo(cluster, GLOBAL, "$G/AUDIT", GLOBAL + OPS);
+            assertThat(cluster.tryPlan().code()).isZero();
+            cluster.createStream("LATE", REPLICATED);
+
+            for (CommandRun refused : List.of(cluster.tryApply(), cluster.run("plan", Operator.TOPOLOGY))) {
+                assertThat(refused.code()).as("%s", refused).isEqualTo(4);
+                assertThat(refused.err()).contains("`LATE`");
+            }
+            cluster.api("STREAM.DELETE.LATE", "");
+            cluster.edit("pid_file:", "lame_duck_duration: 3m\n    pid_file:");
+            CommandRun restarting = cluster.run("plan", Operator.TOPOLOGY, "--from", EditedCluster.PREVIOUS);
+            assertThat(restarting.err()).as("%s", restarting).contains("restarts servers");
+            cluster.edit("lame_duck_duration: 3m\n    ", "");
+            cluster.apply();
+
+            assertMoved(cluster, "ops", audit);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.12.15", "2.15.4"})
+    @Tag("long")
+    void anAccountIsRenamedAlthoughApplyIsKilled(String version, @TempDir Path home) throws Exception {
+        try (var cluster = new EditedCluster(home, version, PORTS)) {
+            EditedCluster.STREAMS.forEach(stream -> cluster.api("STREAM.DELETE." + stream, ""));
+            List<JsonNode> audit = createAsApp(cluster, "TRAIL");
+            moveTo(cluster, APP, "APP/TRAIL", APP.replace("APP,", "OPS,"));
+            assertThat(cluster.tryPlan("--from", EditedCluster.PREVIOUS).code()).isZero();
+            Process first = cluster.start(Main.class, cluster.applyArguments(), "apply.log");
+            await().until(() -> !first.isAlive()
+                    || Files.readString(cluster.file("apply.log")).contains("to account `OPS`"));
+            assertThat(first.destroyForcibly().waitFor())
+                    .as(Files.readString(cluster.file("apply.log")))
+                    .isEqualTo(137);
+
+            forgetPlan(cluster);
+            cluster.apply();
+
+            assertMoved(cluster, "app", audit);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aStreamFollowsItsUserToANewAccountWithImports(@TempDir Path home) throws Exception {
+        String exporting = "  - { name: APP, exports: [{ stream: news }] }\n";
+        try (var cluster = new EditedCluster(home, "2.15.4", PORTS)) {
+            List<JsonNode> audit = createAsApp(cluster, "AUDIT");
+            moveTo(
+                    cluster,
+                    APP,
+                    "APP/AUDIT",
+                    exporting + APP.replace("APP,", "OPS, imports: [{ stream: news, account: APP }],"));
+
+            assertThat(cluster.tryPlan("--from", EditedCluster.PREVIOUS).code()).isZero();
+            cluster.apply();
+
+            assertMoved(cluster, "app", audit);
+            assertThat(cluster.observe().streams())
+                    .filteredOn(stream -> stream.account().equals("APP"))
+                    .extracting(StreamState::name)
+                    .containsExactlyInAnyOrderElementsOf(EditedCluster.STREAMS);
+        }
+    }
+
+    private static EditedCluster startWithGlobalAccount(Path home, String version) throws IOException {
+        var cluster = new EditedCluster(home, version, PORTS, text -> text.replace(APP, GLOBAL), Map.of());
+        EditedCluster.STREAMS.forEach(stream -> cluster.api("STREAM.DELETE." + stream, ""));
+        return cluster;
+    }
+
+    private static List<JsonNode> createAsApp(EditedCluster cluster, String stream) {
+        try (var client = new ApiClient(cluster.connect("app", Operator.APP_PASSWORD))) {
+            create(client, stream, REPLICATED);
+            return client.messages(stream);
+        }
+    }
+
+    /** Replaces the declaration of an account, and declares one of its streams as {@code OPS/AUDIT}. */
+    private static void moveTo(EditedCluster cluster, String account, String origin, String accounts)
+            throws IOException {
+        cluster.change(Map.of(
+                account,
+                accounts + "streams: [{ name: AUDIT, account: OPS, replicas: 3, renamed_from: " + origin + " }]\n"));
+    }
+
+    private static void assertMoved(EditedCluster cluster, String user, List<JsonNode> history) throws IOException {
+        try (var client = new ApiClient(cluster.connect(user, Operator.APP_PASSWORD))) {
+            assertKept(client, "AUDIT", history);
+            assertSettled(cluster, client, List.of("AUDIT"));
+        }
+        assertThat(cluster.file("out/C/accounts.conf")).content().doesNotContain("stretchc-move");
     }
 
     @ParameterizedTest
@@ -146,11 +264,20 @@ final class AccountMoveIT {
         try (var tenants = Tenants.start(home, version)) {
             create(tenants.app(), "BILLS", REPLICATED);
             create(tenants.app(), "CACHE", REPLICATED + ",\"storage\":\"memory\"");
+            create(tenants.app(), "TASKS", REPLICATED + ",\"retention\":\"workqueue\"", Duration.ofSeconds(5));
+            List<JsonNode> tasks = tenants.app().messages("TASKS");
+            tenants.app()
+                    .connection()
+                    .keyValueManagement()
+                    .create(KeyValueConfiguration.builder("old").replicas(3).build());
+            tenants.app().connection().keyValue("old").put("colour", "red");
             tenants.ops().succeed("STREAM.CREATE.BILLS", "{\"name\":\"BILLS\",\"subjects\":[\"other\"]}");
             List<JsonNode> bills = tenants.app().messages("BILLS");
             List<JsonNode> cache = tenants.app().messages("CACHE");
             tenants.declare("""
                     { name: INVOICES, account: OPS, replicas: 3, storage: memory, renamed_from: APP/BILLS },
+                    { name: JOBS, account: OPS, replicas: 3, retention: workqueue, renamed_from: APP/TASKS },
+                    { kv: flags, account: OPS, replicas: 3, renamed_from: APP/old },
                     { name: CACHE, account: OPS, replicas: 3, storage: memory, renamed_from: APP/CACHE }""");
             assertThat(tenants.cluster().tryPlan().code()).isZero();
 
@@ -163,7 +290,15 @@ final class AccountMoveIT {
                             .path("storage")
                             .asText()
                             .equals("memory"));
-            tenants.assertSettled("BILLS", "INVOICES", "CACHE");
+            assertThat(tenants.ops().messages("JOBS")).isEqualTo(tasks);
+            assertThat(takeNext(tenants.ops(), "JOBS", "reader")).isEqualTo(8);
+            assertThat(tenants.ops()
+                            .connection()
+                            .keyValue("flags")
+                            .get("colour")
+                            .getValueAsString())
+                    .isEqualTo("red");
+            tenants.assertSettled("BILLS", "INVOICES", "CACHE", "JOBS", "KV_flags");
         }
     }
 
@@ -247,7 +382,7 @@ final class AccountMoveIT {
         }
     }
 
-    /** Continues as on another machine, with a new plan, unless nothing is left to plan. */
+    /** Continues as on another machine, with a new plan. */
     private static void forgetPlan(EditedCluster cluster) throws IOException {
         try (Stream<Path> files = Files.list(cluster.file(""))) {
             for (Path file : files.filter(path -> path.getFileName().toString().startsWith(Operator.PLAN))
@@ -255,6 +390,10 @@ final class AccountMoveIT {
                 Files.delete(file);
             }
         }
+        cluster.compile();
+        await("the server gives up an interrupted restore")
+                .until(() -> cluster.observe().streams().stream()
+                        .allMatch(stream -> stream.live().leader() != null));
         CommandRun plan = cluster.tryPlan();
         assertThat(plan.code()).as("%s", plan).isZero();
     }
@@ -311,6 +450,8 @@ final class AccountMoveIT {
         IntStream.rangeClosed(2, 7)
                 .forEach(sequence ->
                         assertThat(takeNext(client, stream, "reader")).isEqualTo(sequence));
+        int first = configOf(client, stream).path("retention").asText().equals("limits") ? 2 : 8;
+        await().until(() -> client.state(stream).path("first_seq").asInt() == first);
     }
 
     private static void createConsumer(ApiClient client, String stream, String name, String settings) {

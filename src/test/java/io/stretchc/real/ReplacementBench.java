@@ -23,12 +23,15 @@ import org.awaitility.Awaitility;
  * {@code restore} take for the same stream, during which both would wait.
  *
  * <p>The properties, with their defaults, are {@code bench.megabytes=0,1000}, {@code bench.message_bytes=16000} and {@code
- * bench.version=2.15.4}. The stream has three replicas.
+ * bench.version=2.15.4}. The stream has three replicas. With {@code bench.move=true}, it moves to another account instead.
  */
 public final class ReplacementBench {
     private static final int FIRST_PORT = 25_900;
     private static final int MAX_IN_FLIGHT = 200;
     private static final String STREAM = "{ name: %s, account: APP, replicas: 3, %s }";
+
+    private static final String OTHER_ACCOUNT =
+            "  - { name: OPS, users: [{ user: ops, password: { env: NATS_APP_PASSWORD } }] }\n";
 
     private ReplacementBench() {}
 
@@ -37,9 +40,18 @@ public final class ReplacementBench {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(5));
         for (String size : System.getProperty("bench.megabytes", "0,1000").split(",", -1)) {
             Path home = Files.createTempDirectory("stretchc-replacement-bench").toRealPath();
-            try (var cluster = new EditedCluster(home, System.getProperty("bench.version", "2.15.4"), FIRST_PORT);
+            try (var cluster = new EditedCluster(
+                            home,
+                            System.getProperty("bench.version", "2.15.4"),
+                            FIRST_PORT,
+                            text -> text + OTHER_ACCOUNT,
+                            Map.of());
                     var client = new ApiClient(cluster.connect("app", Operator.APP_PASSWORD))) {
                 fill(cluster, client, Long.parseLong(size) * 1_000_000);
+                if (Boolean.getBoolean("bench.move")) {
+                    System.out.println(size + " MB, another account: " + move(cluster));
+                    continue;
+                }
                 System.out.println(size + " MB, same name: "
                         + replace(cluster, client, STREAM.formatted("OLD", "deny_delete: false")));
                 cluster.revert();
@@ -91,6 +103,21 @@ public final class ReplacementBench {
                             format(application.longestReadPause()),
                             format(total));
         }
+    }
+
+    /** Returns what {@code apply} says about the time for which the stream was parked. */
+    private static String move(EditedCluster cluster) throws IOException {
+        cluster.change(Map.of(
+                "accounts:", "streams: [{ name: OLD, account: OPS, replicas: 3, renamed_from: APP/OLD }]\naccounts:"));
+        assertThat(cluster.tryPlan().code()).isZero();
+        long start = System.nanoTime();
+        CommandRun apply = cluster.apply();
+        return apply.err()
+                        .lines()
+                        .filter(line -> line.contains("have waited"))
+                        .findFirst()
+                        .orElseThrow()
+                        .strip() + " apply takes " + format(Duration.ofNanos(System.nanoTime() - start));
     }
 
     private static Duration backUpAndRestore(EditedCluster cluster) {

@@ -32,6 +32,7 @@ import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
+import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.ClusterConnectionSettings;
@@ -414,6 +415,12 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     public Logins tryLogins(ServerName server) throws QueryFault {
         ClusterConnectionSettings settings = credentials();
         var logins = new TreeMap<>(settings.accounts());
+        Access access = topology.backbone().access();
+        if (console.view().intermediate() != null && access.operator() == null) {
+            // The last of these stages removes an account whose streams have moved, for which apply has had
+            // credentials.
+            logins.keySet().retainAll(access.clientAccountNames());
+        }
         logins.put(systemAccountName(), settings.system());
         return direct.tryLogins(server, settings.system(), logins);
     }

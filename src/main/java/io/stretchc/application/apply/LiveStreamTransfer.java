@@ -55,7 +55,7 @@ record LiveStreamTransfer(ApplyCluster cluster, String formerAccount, String acc
     public Duration findLifeOfRemovedIds(String stream) throws QueryFault {
         JsonNode info = new JnatsRawStream(cluster.accounts().client(formerAccount), stream).readInfo();
         JsonNode state = info.path("state");
-        if (info.at("/config/retention").asText().equals("limits")
+        if (!new ReplacementForm(JsonText.toLine(info.path("config"))).removesAcknowledged()
                 || state.path("messages").asLong() == state.path("last_seq").asLong()) {
             return Duration.ZERO;
         }

@@ -9,6 +9,7 @@ import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.HiddenStream;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
@@ -16,6 +17,7 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.stages.replace.AccountMove;
+import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
@@ -33,6 +35,7 @@ final class ReplacementStageRun implements AutoCloseable {
     private final ApplyRun.Context context;
     private final ResolvedTopology topology;
     private final StreamReplacement approved;
+    private final FormerAccounts formerAccounts;
     private final ApplyCluster cluster;
 
     /** Something that only the cluster can say. */
@@ -51,10 +54,24 @@ final class ReplacementStageRun implements AutoCloseable {
         } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         }
-        cluster = new ApplyCluster(connection, context.console(), topology, context.lockHolder());
+        formerAccounts = new FormerAccounts(
+                topology, List.of(), approved.move() == null ? List.of() : List.of(approved.origin()));
+        ResolvedTopology withLogins = IntermediateConfiguration.NONE
+                .keeping(formerAccounts.findKept())
+                .applyTo(topology);
+        cluster = new ApplyCluster(connection, context.console(), withLogins, context.lockHolder());
     }
 
-    void checkCredentials() throws ApplyFailure, QueryFault {
+    /** Checks what must hold before the first stage, after which the servers may depend on this one. */
+    void checkAhead() throws ApplyFailure, QueryFault {
+        checkCredentials();
+        if (!formerAccounts.findRetired().isEmpty()) {
+            requireNone(new ReplacementPlanner(topology, cluster.look())
+                    .findFormerAccounts().findRefusals().stream().findFirst());
+        }
+    }
+
+    private void checkCredentials() throws ApplyFailure, QueryFault {
         new AccountCredentials(cluster, approved.accounts()).requirePresent("");
     }
 
@@ -81,7 +98,12 @@ final class ReplacementStageRun implements AutoCloseable {
                     ApplyFailure.Reason.STREAM_SETTINGS_CHANGED,
                     List.of(Messages.format("stream `%s` is not the one that the plan replaces", approved.origin())));
         }
-        Optional<Refusal> refusal = pending.flatMap(planner::findRefusal);
+        requireNone(pending.flatMap(planner::findRefusal)
+                .or(() -> planner.findFormerAccounts().findRefusals().stream().findFirst()));
+        return pending;
+    }
+
+    private static void requireNone(Optional<Refusal> refusal) throws ApplyFailure {
         if (refusal.isPresent()) {
             throw ApplyFailure.refused(
                     ApplyFailure.Reason.PLAN_NO_LONGER_POSSIBLE,
@@ -89,7 +111,6 @@ final class ReplacementStageRun implements AutoCloseable {
                     refusal.get().problem(),
                     refusal.get().remedy());
         }
-        return pending;
     }
 
     void apply(ApplyRun.StartListener listener, BooleanSupplier isInterrupted)

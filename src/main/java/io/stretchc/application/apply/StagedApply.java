@@ -115,7 +115,7 @@ public final class StagedApply implements ApplyTarget {
         }
         for (StreamReplacement replacement : plan.replacements()) {
             try (var run = new ReplacementStageRun(context, source.file(), replacement)) {
-                run.checkCredentials();
+                run.checkAhead();
             }
         }
         if (options.backupTo() != null && plan.stages().get(0).replacement() != null) {

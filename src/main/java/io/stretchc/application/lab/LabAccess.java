@@ -22,7 +22,7 @@ import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.stages.replace.FormerName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -140,7 +140,7 @@ public final class LabAccess implements LocalCluster {
         try {
             return (Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
                     .stream()
-                            .flatMap(line -> StreamId.parse(line).stream())
+                            .flatMap(line -> FormerName.parse(line).stream())
                             .map(stream -> new HiddenStream(stream.account(), stream.name()))
                             .toList();
         } catch (IOException e) {

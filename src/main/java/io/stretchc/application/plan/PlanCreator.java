@@ -505,8 +505,7 @@ public final class PlanCreator {
     private void mentionNeeds(List<Plan> plans, List<StreamReplacement> replacements, LiveTopology topology) {
         if (topology.localCluster().isEmpty()) {
             mentionManualSteps(plans, topology.topology().source().lifecycle());
-            console.say(RequiredCredentials.describe(
-                    plans, replacements, topology.topology().backbone()));
+            console.say(RequiredCredentials.describe(plans, replacements, topology.topology()));
         }
     }
 

@@ -88,6 +88,10 @@ public final class LiveCluster implements AutoCloseable {
         Observer reused = observer;
         ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(system::pause, () -> reused.observe(expected));
         var gaps = new ArrayList<>(snapshot.gaps());
+        gaps.removeIf(gap -> gap.account()
+                .filter(accounts::containsKey)
+                .filter(account -> isAbsentEverywhere(account, snapshot))
+                .isPresent());
         gaps.replaceAll(this::explainMissingCredentials);
         failedAccounts.forEach((account, gap) -> {
             if (!isAbsentEverywhere(account, snapshot)) {

@@ -1,6 +1,8 @@
 package io.stretchc.application.session;
 
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.IntermediateConfiguration;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ContextSpec;
 import io.stretchc.language.topology.UserSpec;
@@ -30,7 +32,13 @@ public final class RequiredCredentials {
     }
 
     /** Lists each account with the source of its credentials. The text contains no secret. */
-    public static String describe(List<Plan> plans, List<StreamReplacement> replacements, ClusterModel cluster) {
+    public static String describe(List<Plan> plans, List<StreamReplacement> replacements, ResolvedTopology topology) {
+        List<String> kept = plans.stream()
+                .flatMap(plan -> Stream.ofNullable(plan.topology().intermediate()))
+                .flatMap(configuration -> configuration.formerAccounts().stream())
+                .toList();
+        ClusterModel cluster =
+                IntermediateConfiguration.NONE.keeping(kept).applyTo(topology).backbone();
         var text = new StringBuilder("`apply` needs credentials for these accounts:\n  system account: ");
         text.append(cluster.access()
                 .systemAccountName()

@@ -41,7 +41,9 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.simulate.Forecast;
+import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.planning.ReplacementConfiguration;
+import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,6 +83,8 @@ public final class ChangePlanner {
     private enum Staging {
         NONE,
         ALLOWED,
+        /** It is one of them, for the servers alone. */
+        SERVERS,
         /** Only the running servers change, before a failback or an upgrade starts any. */
         SHARED_SETTINGS
     }
@@ -252,12 +256,13 @@ public final class ChangePlanner {
         IntermediateStages.Result way = findObstacleToStages(staging, lost)
                 .map(cause -> stages.refuse(changes, cause))
                 .orElseGet(() -> stages.derive(changes));
-        List<Refusal> refusals = findRefusals(changes, way.obstacles());
+        List<Refusal> refusals = findRefusals(changes, way.obstacles(), staging);
         if (!refusals.isEmpty()) {
             return resultOf(new PlanResult.Refused(refusals));
         }
         if (!way.stages().isEmpty()) {
-            return planIntermediate(way.stages().get(0), previous, lost, staging);
+            return planIntermediate(
+                    way.stages().get(0).keeping(findFormerAccounts().findKept()), previous, lost, staging);
         }
         if (staging == Staging.SHARED_SETTINGS) {
             return new ChangePlanner(
@@ -326,7 +331,7 @@ public final class ChangePlanner {
 
     /** Any other stage that starts or configures a server would give it the declared configuration too early. */
     private Optional<String> findObstacleToStages(Staging staging, List<ServerName> lost) {
-        if (staging == Staging.NONE) {
+        if (staging == Staging.NONE || staging == Staging.SERVERS) {
             return Optional.of("only plain `plan` has them");
         }
         List<ServerName> declared =
@@ -362,7 +367,7 @@ public final class ChangePlanner {
         ResolvedTopology interim = configuration.applyTo(target);
         Result result = new ChangePlanner(
                         comparison, forecast.with(input.with(configuration)), interim, hosting, installed, intermediate)
-                .planChange(previous, ChangeScope.of(stage.servers()), Restarts.AS_NEEDED, lost);
+                .plan(previous, ChangeScope.of(stage.servers()), Restarts.AS_NEEDED, lost, Staging.SERVERS);
         if (result.plan() instanceof PlanResult.Refused) {
             return result;
         }
@@ -385,7 +390,7 @@ public final class ChangePlanner {
     private Optional<Result> planServersAroundReplacements(
             PreviousConfiguration previous, List<ServerChange> changes, List<ServerName> lost) {
         var replacements = new ReplacementConfiguration(target, input.snapshot());
-        if (!replacements.areDue() && !intermediate.hideStreams()) {
+        if (!replacements.areDue() && !intermediate.awaitReplacements()) {
             return Optional.empty();
         }
         var all = new TreeSet<>(Lists.concat(ServerModel.names(target.backbone().servers()), undeclaredServers()));
@@ -401,7 +406,7 @@ public final class ChangePlanner {
                         hosting,
                         installed,
                         intermediate.withDeclared(declared))
-                .planChange(previous, ChangeScope.of(servers), Restarts.AS_NEEDED, lost);
+                .plan(previous, ChangeScope.of(servers), Restarts.AS_NEEDED, lost, Staging.SERVERS);
         Result result = planFromDeclared.apply(Lists.without(servers, changing));
         if (!changesServers(result)
                 && replacements.find().isPresent()
@@ -717,14 +722,22 @@ public final class ChangePlanner {
                 .toList();
     }
 
-    private List<Refusal> findRefusals(List<ServerChange> changes, List<Warning> ofRoutes) {
+    private List<Refusal> findRefusals(List<ServerChange> changes, List<Warning> ofRoutes, Staging staging) {
         List<Warning> reassigned = ClusterChanges.findReassignedServers(snapshot, target);
         if (!reassigned.isEmpty()) {
             return reassigned.stream()
                     .map(warning -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, warning.text(), ""))
                     .toList();
         }
-        List<StreamsAtRisk> risks = StreamsAtRisk.of(comparison.effectsOn(target), snapshot, target, changes);
+        List<String> emptied = List.of();
+        if (staging != Staging.NONE) {
+            FormerAccounts former = findFormerAccounts();
+            if (!former.findRefusals().isEmpty()) {
+                return former.findRefusals();
+            }
+            emptied = former.findRetired();
+        }
+        List<StreamsAtRisk> risks = StreamsAtRisk.of(comparison.effectsOn(target), snapshot, target, changes, emptied);
         if (!risks.isEmpty()) {
             return risks.stream()
                     .map(risk -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, risk.sentence(), risk.remedy()))
@@ -743,6 +756,10 @@ public final class ChangePlanner {
         return obstacles.stream()
                 .map(obstacle -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, obstacle, ""))
                 .toList();
+    }
+
+    private FormerAccounts findFormerAccounts() {
+        return new ReplacementPlanner(target, input.snapshot()).findFormerAccounts();
     }
 
     private Scenario.Converge buildScenario(

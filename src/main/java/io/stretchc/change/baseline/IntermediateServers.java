@@ -45,9 +45,11 @@ record IntermediateServers(ResolvedTopology declared, Map<ServerName, Intermedia
         return new IntermediateServers(declared, all);
     }
 
-    boolean hideStreams() {
+    /** Returns whether any has what only replacements need. */
+    boolean awaitReplacements() {
         return configurations.values().stream()
-                .anyMatch(configuration -> !configuration.hiddenStreams().isEmpty());
+                .anyMatch(configuration -> !configuration.hiddenStreams().isEmpty()
+                        || !configuration.formerAccounts().isEmpty());
     }
 
     boolean contains(ServerName server) {

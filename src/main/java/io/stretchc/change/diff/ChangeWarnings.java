@@ -14,7 +14,10 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.converge.ForeseenRefusals;
+import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
+import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.release.Rollbacks;
 import io.stretchc.release.Upgrades;
@@ -39,6 +42,9 @@ final class ChangeWarnings {
 
     private final List<Warning> warnings = new ArrayList<>();
 
+    /** What the replacements of streams need of the servers. */
+    record Replacements(List<HiddenStream> hidden, FormerAccounts formerAccounts) {}
+
     private ChangeWarnings() {}
 
     static List<Warning> of(
@@ -48,7 +54,7 @@ final class ChangeWarnings {
             List<ServerChange> servers,
             List<TopologyDiff.Accounts> accounts,
             List<StreamChange> streams,
-            List<HiddenStream> hidden) {
+            Replacements replacements) {
         MeasuredEffects effects = comparison.effectsOn(after);
         var collector = new ChangeWarnings();
         after.clusters()
@@ -58,14 +64,23 @@ final class ChangeWarnings {
         if (!refilled.isEmpty() && collector.warnings.isEmpty()) {
             collector.add(new SettingWarning.EncryptionKeyChanged(refilled));
         }
-        StreamsAtRisk.of(effects, before, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
+        StreamsAtRisk.of(
+                        effects,
+                        before,
+                        after,
+                        servers,
+                        replacements.formerAccounts().findRetired())
+                .forEach(s -> collector.warnings.add(s.toWarning()));
         collector.warnings.addAll(ClusterChanges.warnings(before, after));
         collector.checkClusterSettings(before, after);
         collector.checkMembership(servers);
-        collector.checkStages(
+        List<IntermediateStages.Stage> stages = collector.checkStages(
                 new IntermediateStages(comparison, after, before, server -> Optional.empty()).derive(servers),
                 after,
-                hidden);
+                replacements);
+        new RetiredAccountChanges(comparison, before, after)
+                .findRefusal(replacements.formerAccounts(), stages, servers)
+                .ifPresent(refusal -> collector.add(RefusedChange.of(new ForeseenRefusals.Foreseen(null, refusal))));
         after.leafClusters()
                 .forEach(cluster -> collector.warnings.addAll(new StagedChanges(effects, cluster, servers).warnings()));
         collector.checkSharedAddresses(servers, after.backbone());
@@ -88,7 +103,15 @@ final class ChangeWarnings {
             List<ServerChange> servers,
             List<StreamChange> streams) {
         var collector = new ChangeWarnings();
-        StreamsAtRisk.of(effects, snapshot, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
+        StreamsAtRisk.of(
+                        effects,
+                        snapshot,
+                        after,
+                        servers,
+                        new ReplacementPlanner(after, snapshot)
+                                .findFormerAccounts()
+                                .findRetired())
+                .forEach(s -> collector.warnings.add(s.toWarning()));
         collector.warnings.addAll(ClusterChanges.warnings(snapshot, after));
         collector.checkMembership(servers);
         collector.checkImmutableSettings(streams, snapshot.oldestVersion().orElse(null));
@@ -97,17 +120,22 @@ final class ChangeWarnings {
         return collector.warnings;
     }
 
-    private void checkStages(IntermediateStages.Result way, ResolvedTopology after, List<HiddenStream> hidden) {
+    /** Returns the stages before the one with the declared configurations. */
+    private List<IntermediateStages.Stage> checkStages(
+            IntermediateStages.Result way, ResolvedTopology after, Replacements replacements) {
         way.obstacles().forEach(obstacle -> add(RefusedChange.of(obstacle)));
-        var stages = new ArrayList<>(way.stages());
-        if (!hidden.isEmpty()) {
+        List<String> kept = replacements.formerAccounts().findKept();
+        var stages = new ArrayList<>(
+                way.stages().stream().map(stage -> stage.keeping(kept)).toList());
+        if (!replacements.hidden().isEmpty() || !kept.isEmpty()) {
             stages.add(new IntermediateStages.Stage(
-                    IntermediateConfiguration.hiding(hidden),
+                    IntermediateConfiguration.hiding(replacements.hidden()).keeping(kept),
                     ServerModel.names(after.backbone().servers())));
         }
         if (!stages.isEmpty()) {
             add(new RouteWarning.StagesNeeded(stages));
         }
+        return stages;
     }
 
     /** A replacement in the next generation has the address of a server that is gone. */

@@ -136,10 +136,9 @@ public enum DestructiveChange {
             """
             The account is removed, is renamed, or loses JetStream. Its streams stay on disk, and are available
             again if you revert the change.""",
-            StreamMigration.withPrecautions("""
-            Keep the account. To rename it, add the new account, back up the streams with `stretchc backup`,
-            and restore them into the new account with `stretchc restore-stream --to-account`. Then delete the old
-            streams with `nats stream rm`, and remove the old account.""")),
+            """
+            Keep the account, or declare each of its streams in another one, with `renamed_from: ACCOUNT/STREAM`. Plain `plan`
+            then moves them first."""),
 
     /** The first account is added beside the global one. */
     GLOBAL_ACCOUNT(
@@ -151,9 +150,8 @@ public enum DestructiveChange {
             """
             The global account has JetStream only beside the system account. A server stops serving its streams
             when it next starts. They stay on disk, and are available again if you revert the change.""",
-            StreamMigration.withPrecautions("""
-            To add an account, move the streams: back them up with `stretchc backup`, delete each with `nats stream rm`,
-            apply this change, and run `stretchc restore-stream --to-account` with the new account.""")),
+            """
+            Declare each of them in a named account, with `renamed_from: $G/STREAM`. Plain `plan` then moves them first."""),
 
     /** Any other change that is destructive in a cluster, such as a new name for the system account. */
     OTHER(

@@ -46,7 +46,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IntermediateStages {
     /** An intermediate configuration, and the servers that get it. */
-    public record Stage(IntermediateConfiguration configuration, List<ServerName> servers) {}
+    public record Stage(IntermediateConfiguration configuration, List<ServerName> servers) {
+        /** Returns this stage with accounts that streams have yet to leave. */
+        public Stage keeping(List<String> accounts) {
+            return new Stage(configuration.keeping(accounts), servers);
+        }
+    }
 
     /**
      * The way to the topology.

@@ -26,6 +26,7 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.ConsumerDifference;
+import io.stretchc.recovery.stages.replace.FormerName;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ final class StreamComparison {
         Predicate<StreamId> exists = id -> old.containsKey(id) || states.containsKey(id);
         var renamed = new HashSet<StreamId>();
         newSpecs.forEach((id, stream) -> {
-            StreamId earlier = StreamId.formerOf(stream)
+            StreamId earlier = FormerName.of(stream)
                     .filter(former -> exists.test(former) && !exists.test(id))
                     .orElse(id);
             if (!earlier.equals(id)) {

@@ -12,7 +12,7 @@ import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.Limits;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.Topology;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.release.ChangeEffects;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,9 +48,17 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
         return change.remedy();
     }
 
-    /** Returns the risks of a change between two topologies, for any streams that may exist. */
+    /**
+     * Returns the risks of a change between two topologies, for any streams that may exist.
+     *
+     * @param emptied the accounts whose streams move to others first
+     */
     static List<StreamsAtRisk> of(
-            MeasuredEffects effects, ResolvedTopology before, ResolvedTopology after, List<ServerChange> servers) {
+            MeasuredEffects effects,
+            ResolvedTopology before,
+            ResolvedTopology after,
+            List<ServerChange> servers,
+            List<String> emptied) {
         if (before.backbone().voters().isEmpty()) {
             return List.of();
         }
@@ -58,9 +66,14 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
                 before.source().access().accounts().stream().map(AccountSpec::name);
         List<String> accounts = Stream.concat(declared, Stream.of(AccountName.GLOBAL))
                 .map(AccountName::text)
-                .filter(a -> servesAccount(before.source(), a))
+                .filter(a -> before.source().access().servesStreamsOf(a))
                 .toList();
-        return of(effects, servers, accounts, after, (server, scope) -> mayBeAffected(before, scope));
+        return of(
+                effects,
+                servers,
+                Lists.without(accounts, emptied),
+                after,
+                (server, scope) -> mayBeAffected(before, scope));
     }
 
     private static boolean mayBeAffected(ResolvedTopology before, AffectedServers scope) {
@@ -75,6 +88,16 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     /** Returns the risks of a change for the observed streams. */
     public static List<StreamsAtRisk> of(
             MeasuredEffects effects, ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers) {
+        return of(effects, snapshot, after, servers, List.of());
+    }
+
+    /** Leaves out the accounts whose streams move to others first. */
+    public static List<StreamsAtRisk> of(
+            MeasuredEffects effects,
+            ClusterSnapshot snapshot,
+            ResolvedTopology after,
+            List<ServerChange> servers,
+            List<String> emptied) {
         boolean reconfiguresServers = servers.stream()
                 .anyMatch(s -> s.effect() == ServerChange.Effect.RELOAD || s.effect() == ServerChange.Effect.RESTART);
         List<String> accounts = reconfiguresServers
@@ -83,7 +106,11 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
         var risks = new ArrayList<StreamsAtRisk>();
         if (!accounts.isEmpty()) {
             risks.addAll(of(
-                    effects, servers, accounts, after, (server, scope) -> isAffected(snapshot, after, server, scope)));
+                    effects,
+                    servers,
+                    Lists.without(accounts, emptied),
+                    after,
+                    (server, scope) -> isAffected(snapshot, after, server, scope)));
         }
         List<String> outsiders = findRunningOutsiders(snapshot, after.backbone(), servers);
         if (!outsiders.isEmpty() && DestructiveChange.RUNNING_CLUSTER.isMeasured(effects)) {
@@ -135,7 +162,7 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
             }
         }
         var unreachable = new TreeSet<>(accounts);
-        unreachable.removeIf(a -> servesAccount(after.source(), a));
+        unreachable.removeIf(a -> after.source().access().servesStreamsOf(a));
         if (unreachable.remove(AccountName.GLOBAL.text())) {
             risks.add(new StreamsAtRisk(DestructiveChange.GLOBAL_ACCOUNT, List.of(AccountName.GLOBAL.text())));
         }
@@ -187,24 +214,6 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
 
     private static boolean exceeds(long used, @Nullable Bytes limit) {
         return limit != null && used > limit.count();
-    }
-
-    /**
-     * Returns whether clients of an account can reach its streams. The global account has JetStream only if there is
-     * no other besides the system account.
-     */
-    private static boolean servesAccount(Topology topology, String account) {
-        List<AccountSpec> named = topology.access().accounts().stream()
-                .filter(a -> !a.system() && !a.isGlobal())
-                .toList();
-        if (topology.access().operator() != null) {
-            return true;
-        }
-        return account.equals(AccountName.GLOBAL.text())
-                ? named.isEmpty()
-                : named.stream()
-                        .anyMatch(a ->
-                                a.name().text().equals(account) && a.jetstream().enabled());
     }
 
     Warning toWarning() {

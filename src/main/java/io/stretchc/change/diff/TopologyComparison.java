@@ -72,7 +72,14 @@ public record TopologyComparison(
         var foreseen = new ForeseenRefusals(before, after, snapshot);
         List<ForeseenRefusals.Foreseen> refusals = foreseen.find();
         List<HiddenStream> hidden = refusals.isEmpty() ? foreseen.hiddenStreams() : List.of();
-        var warnings = new ArrayList<>(ChangeWarnings.of(this, before, after, servers, accounts, streams, hidden));
+        var warnings = new ArrayList<>(ChangeWarnings.of(
+                this,
+                before,
+                after,
+                servers,
+                accounts,
+                streams,
+                new ChangeWarnings.Replacements(hidden, foreseen.formerAccounts())));
         refusals.forEach(refusal -> warnings.add(RefusedChange.of(refusal)));
         IntermediateStages.Result way =
                 new IntermediateStages(this, after, before, server -> Optional.empty()).derive(servers);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param gatewayTls null for the declared TLS of the gateways
  * @param newAccounts the accounts that neither import nor are imported from yet
  * @param hiddenStreams those that clients cannot reach while they are replaced
+ * @param formerAccounts those that stay until their streams have moved; see {@link FormerAccount}
  */
 public record IntermediateConfiguration(
         @JsonProperty("previous_route_credentials") @Stored(optional = true) @Nullable
@@ -38,34 +39,44 @@ public record IntermediateConfiguration(
         List<String> newAccounts,
 
         @JsonProperty("hidden_streams") @Stored(optional = true)
-        List<HiddenStream> hiddenStreams) {
+        List<HiddenStream> hiddenStreams,
+
+        @JsonProperty("former_accounts") @Stored(optional = true)
+        List<String> formerAccounts) {
     /** The topology as it is declared, which the stages after an intermediate one return to. */
     public static final IntermediateConfiguration NONE = withoutImportsOf(List.of());
 
     /** Returns the configuration in which servers require the declared credentials, and dial some with others. */
     public static IntermediateConfiguration withPreviousCredentials(
             PreviousRouteCredentials previous, List<Route> routes, @Nullable RouteTls tls) {
-        return new IntermediateConfiguration(previous, routes, tls, null, List.of(), List.of());
+        return new IntermediateConfiguration(previous, routes, tls, null, List.of(), List.of(), List.of());
     }
 
     /** Returns the configuration in which routes have their declared credentials. */
     public static IntermediateConfiguration withRoutes(List<Route> routes, @Nullable RouteTls tls) {
-        return new IntermediateConfiguration(null, routes, tls, null, List.of(), List.of());
+        return new IntermediateConfiguration(null, routes, tls, null, List.of(), List.of(), List.of());
     }
 
     /** Returns the configuration in which new accounts are not connected to any other. */
     public static IntermediateConfiguration withoutImportsOf(List<String> accounts) {
-        return new IntermediateConfiguration(null, List.of(), null, null, accounts, List.of());
+        return new IntermediateConfiguration(null, List.of(), null, null, accounts, List.of(), List.of());
     }
 
     /** Returns the configuration in which streams are replaced. */
     public static IntermediateConfiguration hiding(List<HiddenStream> streams) {
-        return new IntermediateConfiguration(null, List.of(), null, null, List.of(), streams);
+        return new IntermediateConfiguration(null, List.of(), null, null, List.of(), streams, List.of());
+    }
+
+    /** Returns this configuration with accounts that streams have yet to leave. */
+    public IntermediateConfiguration keeping(List<String> accounts) {
+        return new IntermediateConfiguration(
+                previousCredentials, routes, routeTls, gatewayTls, newAccounts, hiddenStreams, accounts);
     }
 
     /** Returns this configuration with other files for the gateways; null for the declared ones. */
     public IntermediateConfiguration withGatewayTls(@Nullable RouteTls tls) {
-        return new IntermediateConfiguration(previousCredentials, routes, routeTls, tls, newAccounts, hiddenStreams);
+        return new IntermediateConfiguration(
+                previousCredentials, routes, routeTls, tls, newAccounts, hiddenStreams, formerAccounts);
     }
 
     /**
@@ -141,7 +152,7 @@ public record IntermediateConfiguration(
                         .map(member -> withRoutes(member, cluster))
                         .toList(),
                 applyTo(cluster.tls()));
-        Access access = cluster.access();
+        Access access = FormerAccount.keepAll(formerAccounts, cluster.access());
         return new ResolvedTopology(
                 topology.source(),
                 changed.withAccess(new Access(
@@ -204,6 +215,10 @@ public record IntermediateConfiguration(
         }
         if (!hiddenStreams.isEmpty()) {
             parts.add("with the replaced streams hidden from clients");
+        }
+        if (!formerAccounts.isEmpty()) {
+            parts.add("with access to the former " + (formerAccounts.size() == 1 ? "account " : "accounts ")
+                    + String.join(", ", formerAccounts));
         }
         return String.join(" and ", parts);
     }

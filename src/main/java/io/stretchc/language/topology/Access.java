@@ -50,6 +50,23 @@ public record Access(
                 .toList();
     }
 
+    /**
+     * Returns whether a server that starts with these accounts serves the streams of one. The global account has JetStream only if
+     * there is no other besides the system account.
+     */
+    public boolean servesStreamsOf(String account) {
+        List<AccountSpec> named =
+                accounts.stream().filter(a -> !a.system() && !a.isGlobal()).toList();
+        if (operator != null) {
+            return true;
+        }
+        return account.equals(AccountName.GLOBAL.text())
+                ? named.isEmpty()
+                : named.stream()
+                        .anyMatch(a ->
+                                a.name().text().equals(account) && a.jetstream().enabled());
+    }
+
     /** Returns the sites that have subject mappings of their own. */
     public Set<SiteName> sitesWithMappings() {
         return accounts.stream()

@@ -23,21 +23,6 @@ public record StreamId(
         return new StreamId(stream.account(), stream.name());
     }
 
-    /** Returns the stream that {@code renamed_from} names. */
-    public static Optional<StreamId> formerOf(StreamSpec stream) {
-        return Optional.ofNullable(stream.renamedFrom())
-                .map(former ->
-                        parse(former).orElse(new StreamId(stream.account().text(), former)));
-    }
-
-    /** Reads a {@link #path}; empty if it has no account. */
-    public static Optional<StreamId> parse(String path) {
-        int slash = path.lastIndexOf('/');
-        return slash < 0
-                ? Optional.empty()
-                : Optional.of(new StreamId(path.substring(0, slash), path.substring(slash + 1)));
-    }
-
     /** Returns {@code ACCOUNT/STREAM}, as the command line names a stream. */
     public String path() {
         return StreamPath.of(account, name);

@@ -1,5 +1,6 @@
 package io.stretchc.render.stages;
 
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.stages.replace.AccountMove;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
@@ -33,6 +34,10 @@ record MoveText(StreamReplacement replacement, AccountMove move) {
                 "Readers wait for an estimated %s s, and must then use `%s`.",
                 move.holdSeconds() + copySeconds * (move.isThroughTemporary() ? 2 : 1),
                 replacement.stream().path()));
+        if (move.formerAccount().equals(AccountName.GLOBAL.text())) {
+            sentences.add(
+                    "No server may restart until it has moved: beside another account, that server would no longer serve it.");
+        }
         return sentences;
     }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.compiler.compile.SettingChange;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +42,45 @@ final class AccountMoveDiffTest {
         } else {
             assertThat(refusals(diff)).isNotEmpty().allMatch(text -> text.contains(reason));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            APP | APP A        | 2.15.4  |
+            APP | APP A; APP B | 2.15.4  | still has `B`
+            APP | APP A        | 2.14.11 | cannot be removed in this change
+            $G  | $G A         | 2.15.4  |
+            $G  | $G A; $G B   | 2.15.4  | still has `B`
+            $G  | $G A         | 2.14.11 | starts or restarts servers
+            """)
+    void anAccountIsRemovedOnceAllItsStreamsMove(
+            String account, String streams, String version, @Nullable String reason) {
+        String declaration = "{ name: %s, users: [{ user: app, password: { env: A } }] }";
+
+        TopologyDiff diff = Diffs.of(
+                topology(version, declaration.formatted(account), streams),
+                topology("2.15.4", declaration.formatted("OPS"), "OPS A, renamed_from: " + account + "/A"),
+                null);
+
+        if (reason == null) {
+            assertThat(diff.warnings()).noneMatch(CriticalWarning.class::isInstance);
+            assertThat(diff.warnings()).anyMatch(warning -> warning.text().contains("the former account " + account));
+        } else {
+            assertThat(refusals(diff)).singleElement().asString().contains(reason);
+        }
+    }
+
+    @Test
+    void anAccountWithoutUsersNeedsThePasswordOfTheSystemAccount() {
+        String users = "{ name: APP }, { name: OPS, users: [{ user: app, password: { env: A } }] }";
+        UnaryOperator<String> withoutPassword = text -> text.replace("{ env: S }", "{ file: sys.conf }");
+
+        TopologyDiff diff = Diffs.of(
+                withoutPassword.apply(topology("2.15.4", BOTH, "APP A")),
+                withoutPassword.apply(topology("2.15.4", users, "OPS A, renamed_from: APP/A")),
+                null);
+
+        assertThat(refusals(diff)).singleElement().asString().contains("Declare the account with a user");
     }
 
     /** Each stream is its account, its name and its settings. Semicolons separate them. */

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -102,7 +103,7 @@ final class AccountLister {
         StreamCollector replicas = firstReading;
         var listingGaps = new ArrayList<Gap>();
         var offlineReasons = new TreeMap<String, SortedMap<String, String>>();
-        SortedMap<String, SortedSet<String>> streams = listStreams(listingGaps);
+        SortedMap<String, SortedSet<String>> streams = listStreams(replicas, listingGaps);
         if (streams.entrySet().stream().anyMatch(e -> !e.getValue().equals(firstReading.streamNames(e.getKey())))) {
             SortedMap<String, SortedSet<String>> earlierStreams = streams;
             if (respondingPeers == null) {
@@ -114,7 +115,7 @@ final class AccountLister {
                 awaitDeletions(firstReading, replicas);
             }
             listingGaps.clear();
-            streams = listStreams(listingGaps);
+            streams = listStreams(replicas, listingGaps);
             reconcile(earlierStreams, streams, replicas);
         }
         gaps.addAll(listingGaps);
@@ -309,7 +310,7 @@ final class AccountLister {
         return consumers;
     }
 
-    private SortedMap<String, SortedSet<String>> listStreams(Collection<Gap> gaps) {
+    private SortedMap<String, SortedSet<String>> listStreams(StreamCollector replicas, Collection<Gap> gaps) {
         var streams = new TreeMap<String, SortedSet<String>>();
         accounts.forEach((account, query) -> {
             if (lacksQuorum) {
@@ -317,11 +318,35 @@ final class AccountLister {
                 return;
             }
             try {
-                streams.put(account, JetStreamList.readNames(query, "STREAM.NAMES", "streams", requestTimeout));
+                SortedSet<String> names = JetStreamList.readNames(query, "STREAM.NAMES", "streams", requestTimeout);
+                Optional<String> other = findOtherAccount(account, query, names, replicas);
+                if (other.isPresent()) {
+                    gaps.add(Gap.ofFailedListing(
+                            account,
+                            Messages.format("its streams: its user belongs to account `%s` at present", other.get())));
+                } else {
+                    streams.put(account, names);
+                }
             } catch (QueryFault | ListingException e) {
                 gaps.add(Gap.ofFailedListing(account, "its streams: " + e.getMessage()));
             }
         });
         return streams;
+    }
+
+    /** A user that the topology moves to an account still lists the streams of its former one, which would count as lost. */
+    private Optional<String> findOtherAccount(
+            String account, ClusterQuery query, SortedSet<String> names, StreamCollector replicas) throws QueryFault {
+        List<String> suspects = replicas.accounts().stream()
+                .filter(other -> !other.equals(account) && !Collections.disjoint(names, replicas.streamNames(other)))
+                .toList();
+        if (account.isEmpty() || suspects.isEmpty() || names.equals(replicas.streamNames(account))) {
+            return Optional.empty();
+        }
+        return Optional.of(query.ask("$SYS.REQ.USER.INFO", "", confirmationTimeout)
+                        .tree()
+                        .at("/data/account")
+                        .asText())
+                .filter(suspects::contains);
     }
 }

@@ -23,6 +23,8 @@ import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.converge.SubjectClaims.Claim;
+import io.stretchc.recovery.stages.replace.FormerAccounts;
+import io.stretchc.recovery.stages.replace.FormerName;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.ReplacementRules;
 import io.stretchc.recovery.steps.StreamId;
@@ -58,6 +60,7 @@ public final class ForeseenRefusals {
     private final Map<StreamId, StreamState> existing = new LinkedHashMap<>();
     private final MirrorDirect mirrorDirect;
     private final List<HiddenStream> hiddenStreams;
+    private final FormerAccounts formerAccounts;
 
     /**
      * Prepares the search.
@@ -78,10 +81,31 @@ public final class ForeseenRefusals {
         }
         mirrorDirect = new MirrorDirect(
                 id -> Optional.ofNullable(existing.get(id)), new DeclaredStreamIndex(after), id -> true);
-        hiddenStreams = after.source().streams().stream()
+        List<PendingReplacement> replacements = after.source().streams().stream()
                 .flatMap(spec -> findReplacement(spec).stream())
+                .toList();
+        hiddenStreams = replacements.stream()
                 .flatMap(pending -> pending.replacement().hiddenStreams().stream())
                 .toList();
+        formerAccounts = FormerAccounts.of(after, List.copyOf(existing.values()), replacements)
+                .assuming(snapshot == null ? findUndeclaredOrigins() : List.of());
+    }
+
+    /** Returns the streams in other accounts that new declarations name, and that the earlier topology need not declare. */
+    private List<StreamId> findUndeclaredOrigins() {
+        return after.source().streams().stream()
+                .filter(spec -> !existing.containsKey(StreamId.of(spec)))
+                .flatMap(spec ->
+                        FormerName.of(spec)
+                                .filter(former ->
+                                        !former.account().equals(spec.account().text()))
+                                .stream())
+                .filter(former -> before.source().access().servesStreamsOf(former.account()))
+                .toList();
+    }
+
+    public FormerAccounts formerAccounts() {
+        return formerAccounts;
     }
 
     /** Returns the streams that the servers hide from clients while they are replaced. */
@@ -93,6 +117,7 @@ public final class ForeseenRefusals {
         var found = new ArrayList<>(replaceStreams());
         List<@Nullable StreamId> unreplaced =
                 found.stream().map(Foreseen::stream).toList();
+        formerAccounts.findRefusals().forEach(refusal -> found.add(new Foreseen(null, refusal)));
         refuseRetirement().ifPresent(refusal -> found.add(new Foreseen(null, refusal)));
         refuseStrandedStreams().forEach(refusal -> found.add(new Foreseen(null, refusal)));
         var claims = new ArrayList<Claim>();

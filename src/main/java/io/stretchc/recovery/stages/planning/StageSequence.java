@@ -42,7 +42,9 @@ public record StageSequence(List<Stage> stages, PlanResult.@Nullable Refused ref
 
     /** Creates the stages, given the result of the decision table for the cluster as it is. */
     public static StageSequence of(PlanInput input, PlanResult first, Planning planning) {
-        return build(input, first, planning).withoutUnendedIntermediates();
+        return new RetiredAccountGuard(new ReplacementPlanner(input.topology(), input.snapshot()).findFormerAccounts())
+                .applyTo(build(input, first, planning))
+                .withoutUnendedIntermediates();
     }
 
     /** Servers must not be left with an intermediate configuration, so such stages are planned all or not at all. */

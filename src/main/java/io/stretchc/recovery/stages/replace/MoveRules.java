@@ -19,6 +19,11 @@ record MoveRules(ResolvedTopology topology, Collection<StreamState> existing, Se
         if (move == null) {
             return Optional.empty();
         }
+        if (topology.backbone().voters().size() == 1) {
+            return Optional.of(new Obstacle(
+                    "stretchc does not move the streams of a standalone server to another account",
+                    "Remove `renamed_from`, and use `stretchc backup` and `stretchc restore-stream --to-account`."));
+        }
         return findTakenSubject(pending)
                 .or(() -> move.isThroughTemporary()
                         ? findTakenName(pending).or(() -> findUnstatedStorage(pending))

@@ -25,7 +25,7 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
                 .flatMap(Optional::stream)
                 .flatMap(stream -> findMarkedOrigin(stream).stream())
                 .findFirst();
-        StreamId origin = marked.or(() -> StreamId.formerOf(declared))
+        StreamId origin = marked.or(() -> FormerName.of(declared))
                 .filter(former -> !former.account().equals(id.account()))
                 .orElse(null);
         if (origin == null) {
@@ -84,9 +84,9 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
     }
 
     private static Duration findHold(StreamState source) {
-        return source.config().hasLimitsRetention()
-                ? Duration.ZERO
-                : Duration.ofNanos(source.config().parsed().duplicateWindowNanos());
+        return PendingReplacement.formOf(source).removesAcknowledged()
+                ? PendingReplacement.formOf(source).duplicateWindow()
+                : Duration.ZERO;
     }
 
     /** An archive of files has only the consumers that the leader of the stream stores in files. */

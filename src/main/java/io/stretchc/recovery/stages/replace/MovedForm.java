@@ -28,7 +28,7 @@ public record MovedForm(ReplacementForm form) {
                         .path(METADATA)
                         .path(ORIGIN_KEY)
                         .textValue())
-                .flatMap(StreamId::parse);
+                .flatMap(FormerName::parse);
     }
 
     /** Returns the form in which it is restored. An interest stream would discard messages until it has its consumers. */

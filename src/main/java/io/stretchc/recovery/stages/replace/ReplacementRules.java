@@ -163,7 +163,7 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         return topology.source().streams().stream()
                 .filter(other -> !StreamId.of(other).equals(replacement.stream()))
                 .filter(other -> StreamId.of(other).equals(origin)
-                        || StreamId.formerOf(other).equals(Optional.of(origin)))
+                        || FormerName.of(other).equals(Optional.of(origin)))
                 .findFirst()
                 .map(other -> new Obstacle(
                         Messages.format("the topology also declares it as `%s`", StreamId.of(other)),

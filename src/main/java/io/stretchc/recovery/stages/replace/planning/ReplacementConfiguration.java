@@ -6,6 +6,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.simulate.Forecast;
+import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.ReplacementRules;
 import java.util.List;
@@ -13,16 +14,18 @@ import java.util.Optional;
 
 /**
  * What the servers run while streams are replaced: their declared configurations, which may make room for the copies, with the
- * streams hidden that clients must not use meanwhile.
+ * streams hidden that clients must not use meanwhile, and with the accounts that streams have yet to leave.
  */
 public final class ReplacementConfiguration {
     private final ResolvedTopology topology;
     private final List<PendingReplacement> replacements;
+    private final FormerAccounts formerAccounts;
     private final boolean arePossible;
 
     public ReplacementConfiguration(ResolvedTopology topology, ClusterSnapshot snapshot) {
         this.topology = topology;
         replacements = new ReplacementPlanner(topology, snapshot).findAll();
+        formerAccounts = FormerAccounts.of(topology, snapshot.streams(), replacements);
         arePossible = replacements.stream()
                 .allMatch(pending -> new ReplacementRules(
                                 topology,
@@ -40,8 +43,9 @@ public final class ReplacementConfiguration {
     /** Returns how it differs from the topology; empty if it does not. */
     public Optional<IntermediateConfiguration> find() {
         return Optional.of(IntermediateConfiguration.hiding(replacements.stream()
-                        .flatMap(pending -> pending.replacement().hiddenStreams().stream())
-                        .toList()))
+                                .flatMap(pending -> pending.replacement().hiddenStreams().stream())
+                                .toList())
+                        .keeping(formerAccounts.findKept()))
                 .filter(configuration -> !configuration.equals(IntermediateConfiguration.NONE));
     }
 

@@ -11,6 +11,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.ReplacementRules;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
@@ -27,6 +28,10 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
         return topology.source().streams().stream()
                 .flatMap(declared -> PendingReplacement.find(declared, snapshot).stream())
                 .toList();
+    }
+
+    public FormerAccounts findFormerAccounts() {
+        return FormerAccounts.of(topology, snapshot.streams(), findAll());
     }
 
     public Optional<Refusal> findRefusal(PendingReplacement pending) {

@@ -6,7 +6,6 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.stages.replace.AccountMove;
 import io.stretchc.recovery.stages.replace.MovedForm;
@@ -16,6 +15,7 @@ import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Moves a stream to another account, and derives what is left from the streams as they are. That takes one {@link
@@ -68,8 +68,8 @@ public record AccountMoveRun(MoveSessions sessions, StreamReplacement replacemen
     }
 
     private static List<StreamSettingChange> withStorage(List<StreamSettingChange> changes, String storage) {
-        return Lists.concat(
-                changes, List.of(new StreamSettingChange("storage", "", JsonText.toLine(TextNode.valueOf(storage)))));
+        var change = new StreamSettingChange("storage", "", JsonText.toLine(TextNode.valueOf(storage)));
+        return Stream.concat(changes.stream(), Stream.of(change)).toList();
     }
 
     private void openConsumers() throws ApplyFailure, QueryFault {

@@ -1,7 +1,6 @@
 package io.stretchc.recovery.stages.replace.run;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.stages.replace.run.AccountStreams.ConsumerReading;
 import java.time.Duration;
@@ -46,7 +45,8 @@ record MovedConsumers(ReplacementSession former, ReplacementSession session, Str
                 () -> streams.listConsumers(stream).containsAll(awaited)
                         ? Optional.empty()
                         : Optional.of("its consumers are not assigned"));
-        for (String name : Lists.without(archived, durable)) {
+        for (String name :
+                archived.stream().filter(other -> !durable.contains(other)).toList()) {
             streams.deleteConsumer(stream, name);
         }
         var incomplete = new ArrayList<ConsumerReading>();
