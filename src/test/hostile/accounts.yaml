@@ -224,9 +224,9 @@ leaf_clusters:
     no_auth_user: otter
     tls: &tls
       client: &block { cert_file: "tls/x.pem", key_file: "tls/x.key", ca_file: tls/ca.pem, verify: true, verify_and_map: false, timeout: 2, handshake_first: false, extra: { min_version: "1.2" } }
-      cluster: { cert_file: "tls/x.pem", key_file: "tls/x.key", ca_file: tls/ca.pem, ca_bundle_file: tls/both.pem, verify: true, verify_and_map: false, timeout: 2, handshake_first: false, extra: { min_version: "1.2" } }
+      cluster: &peers { cert_file: "tls/x.pem", key_file: "tls/x.key", ca_file: tls/ca.pem, ca_bundle_file: tls/both.pem, verify: true, verify_and_map: false, timeout: 2, handshake_first: false, extra: { min_version: "1.2" } }
       leaf: *block
-      gateway: *block
+      gateway: *peers
       websocket: *block
     hubs: *hubs
     remotes:
@@ -234,7 +234,7 @@ leaf_clusters:
 gateway:
   reject_unknown_cluster: true
   clusters:
-    - { name: FARAWAY, hosts: ["gw.far.example:7222"], tls: *block }
+    - { name: FARAWAY, hosts: ["gw.far.example:7222"], tls: *peers }
 tls: *tls
 lifecycle:
   kind: command

@@ -6,11 +6,15 @@ import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.platform.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Hides from a comparison the values that a compiled configuration leaves to variables and to files of secrets. */
 final class VariableMask {
+    private static final Set<String> STORE_KEYS = Set.of("key", "ek", "encryption_key");
+
     private VariableMask() {}
 
     /**
@@ -21,7 +25,11 @@ final class VariableMask {
         var result = new ConfBlock();
         Object secrets = running.containsKey("include") ? null : compiled.get("include");
         running.forEach((name, value) -> {
-            if (secrets == null || compiled.containsKey(name) || !Secrets.isSecretKey(name)) {
+            if (value instanceof UnresolvedVariable
+                    && STORE_KEYS.contains(name.toLowerCase(Locale.ROOT))
+                    && compiled.get(name) instanceof UnresolvedVariable) {
+                result.put(name, value, running.location(name)); // Another variable means another key.
+            } else if (secrets == null || compiled.containsKey(name) || !Secrets.isSecretKey(name)) {
                 result.put(name, maskValue(value, compiled.get(name)), running.location(name));
             } else {
                 result.put("include", secrets, running.location(name));

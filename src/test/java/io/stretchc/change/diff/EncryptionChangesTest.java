@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,21 @@ class EncryptionChangesTest {
             """)
     void aKeyChangeThatTheServerCanConvertIsAllowed(String before, String after) {
         assertThat(obstacles(before, after)).isEmpty();
+    }
+
+    @Test
+    void anotherVariableThanInTheInstalledFileIsAnotherKey() {
+        TopologyComparison comparison = Diffs.comparison();
+        List<ServerConf> installed =
+                comparison.compiler().texts(topology("key: { env: A }").backbone(), server -> true).values().stream()
+                        .map(text -> ServerConf.of("nats.conf", SettingChanges.read(text, "")))
+                        .toList();
+
+        for (String variable : List.of("A", "B")) {
+            ResolvedTopology after = topology("key: { env: " + variable + " }");
+            assertThat(comparison.findRefilledServers(comparison.servers(installed, after), after))
+                    .hasSize(variable.equals("A") ? 0 : 3);
+        }
     }
 
     @Test
