@@ -316,6 +316,13 @@ public final class StagedApply implements ApplyTarget {
         if (stage.plan() != null || stage.replacement() != null) {
             return Optional.ofNullable(stage.plan());
         }
+        if (plan.deploysTopology()) {
+            try {
+                recordInLab(); // A lab is compared with the topology that it has recorded.
+            } catch (CredentialsException e) {
+                throw QueryFault.login(e.getMessage());
+            }
+        }
         Optional<Plan> found = placement.plan(source.file());
         if (found.filter(moves -> options.exact() || moves.needsApprovalById() || !movesOnly(moves))
                 .isPresent()) {
@@ -400,11 +407,7 @@ public final class StagedApply implements ApplyTarget {
     }
 
     @Override
-    public void complete() throws ApplyFailure, CredentialsException {
-        if (plan.deploysTopology()
-                && plan.stages().get(plan.stages().size() - 1).plan() == null) {
-            recordInLab();
-        }
+    public void complete() {
         console.say("Next: stretchc status " + options.commandArguments(source.file()));
     }
 
