@@ -63,9 +63,9 @@ public sealed interface RouteWarning extends Warning {
         @Override
         public String text() {
             return Messages.joinLines("""
-                    Route authorization cannot be added or removed with seed routes. An updated server would be
-                    partitioned, because only servers that have the credentials can open a route to one that requires
-                    them. Apply `routes.mode: full_mesh` first, and return to `seeds` afterwards.""");
+                    Route authorization cannot be added or removed in one step with seed routes, or while servers join or
+                    leave. A server would be partitioned, because only servers that have the credentials can open a route
+                    to one that requires them.""");
         }
     }
 

@@ -252,6 +252,18 @@ public record ServerChange(
                 moved. Give `%s` other ports or another host.""", name, other, name));
     }
 
+    /** Returns whether this server is added, perhaps in place of another. */
+    boolean joins() {
+        return effect == Effect.NEW || effect == Effect.RENAMED;
+    }
+
+    /** Returns the server that is removed: this one, or the one that it replaces. */
+    Optional<ServerName> findLeavingServer() {
+        return effect == Effect.GONE
+                ? Optional.of(name)
+                : Optional.ofNullable(former).map(Former::name);
+    }
+
     /** Returns whether this is the next generation of the former server: {@code us_1.1} after {@code us_1}. */
     boolean isNextGeneration() {
         return former != null && baseName(former.name()).equals(baseName(name));

@@ -46,6 +46,7 @@ final class StagedChanges {
     private final MeasuredEffects effects;
     private final ClusterModel cluster;
     private final List<ServerChange> servers;
+    private final boolean changesMembership;
     private final List<ServerName> lost;
 
     /** Creates the search among the changes of those servers that the cluster has afterwards. */
@@ -58,6 +59,9 @@ final class StagedChanges {
         this.lost = lost;
         this.effects = effects;
         this.cluster = cluster;
+        changesMembership = changes.stream()
+                .anyMatch(change -> change.cluster().equals(cluster.name())
+                        && (change.joins() || change.findLeavingServer().isPresent()));
         servers = changes.stream()
                 .filter(change -> change.cluster().equals(cluster.name())
                         && cluster.server(change.name()).isPresent())
@@ -190,7 +194,7 @@ final class StagedChanges {
 
     /** A reload keeps the routes open, whereas a restarted server must agree with the others on their settings. */
     private SortedSet<String> findChangesThatARestartBreaks() {
-        boolean restarts = servers.stream().anyMatch(server -> server.effect() == Effect.RESTART);
+        boolean restarts = servers.stream().anyMatch(server -> server.effect() == Effect.RESTART || server.joins());
         return servers.stream()
                 .flatMap(server -> server.settings().stream())
                 .flatMap(setting -> setting.keys().stream())
@@ -199,12 +203,15 @@ final class StagedChanges {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Only one end of a route can open it meanwhile, so each must list the other. None lists a server that joins or leaves. */
     private boolean switchesRouteAuthorizationWithSeeds() {
-        return cluster.routes().size() < cluster.servers().size()
-                && (changesOf(AUTHORIZATION)
-                                .anyMatch(
-                                        change -> effects.is(STAGED, "cluster.authorization[with_seeds]", change.how()))
-                        || servers.stream()
+        boolean hasSeeds = cluster.routes().size() < cluster.servers().size();
+        boolean listsAll = cluster.memberClusters().stream().anyMatch(member -> member.intermediateVariable() != null);
+        boolean switches = changesOf(AUTHORIZATION)
+                .anyMatch(change -> effects.is(STAGED, "cluster.authorization[with_seeds]", change.how()));
+        return (switches && (hasSeeds || (changesMembership && !listsAll)))
+                || (hasSeeds
+                        && servers.stream()
                                 .anyMatch(change ->
                                         change.settings().contains(RouteCredentialStages.DROPS_PREVIOUS_PASSWORD)));
     }
@@ -217,10 +224,7 @@ final class StagedChanges {
         List<ServerModel> moved =
                 servers.stream().filter(this::movesRoutes).map(this::modelOf).toList();
         Stream<ServerName> absent = Stream.concat(
-                lost.stream(),
-                servers.stream()
-                        .filter(change -> change.effect() == Effect.NEW || change.effect() == Effect.RENAMED)
-                        .map(ServerChange::name));
+                lost.stream(), servers.stream().filter(ServerChange::joins).map(ServerChange::name));
         Set<HostPort> newAddresses = Stream.concat(
                         moved.stream(), absent.flatMap(name -> cluster.server(name).stream()))
                 .map(ServerModel::routeAddress)

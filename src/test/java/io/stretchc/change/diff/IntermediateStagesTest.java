@@ -44,6 +44,15 @@ final class IntermediateStagesTest {
     }
 
     @Test
+    void authorizationIsNotRemovedTogetherWithANewServer() {
+        String after = OLD.replace(", authorization: { user: route, password: { env: OLD } }", "");
+
+        assertThat(review(OLD, after)).isEmpty();
+        assertThat(review(OLD, after.replace("name: n3, host: h3", "name: n4, host: h4")))
+                .contains("will refuse");
+    }
+
+    @Test
     void newCredentialsAreRefusedTogetherWithANewServer() {
         assertThat(review(OLD, NEW.replace("name: n3", "name: n4")))
                 .contains("will refuse", "servers also join or leave");
