@@ -20,6 +20,10 @@ class LiveAccountStreamsTest {
             "readSequences",
             "findUncopied",
             "readMessageIds",
+            "readMessages",
+            "findSince",
+            "listSubjects",
+            "account",
             "listConsumers",
             "findConsumer");
 
