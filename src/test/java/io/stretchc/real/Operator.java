@@ -91,7 +91,7 @@ abstract class Operator {
     }
 
     /** Keeps all output, because the cause of a failure is often in an earlier command. */
-    private void appendToTranscript(List<String> command, CommandRun run) {
+    void appendToTranscript(List<String> command, CommandRun run) {
         String arguments = String.join(" ", command).replaceFirst(".* io[.]stretchc[.]", "");
         try {
             Files.writeString(

@@ -25,7 +25,7 @@ final class StagesIT {
     Path home;
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anUpgradeAndAnEditResumeWithoutTheJournal() throws Exception {
         Binaries.of("2.15.4");
         try (var cluster = new FaultyCluster(new Shape("2.14.11", 3, FIRST_PORT), home)) {
