@@ -44,6 +44,7 @@ import io.stretchc.recovery.simulate.Forecast;
 import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.planning.ReplacementConfiguration;
 import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -399,20 +400,30 @@ public final class ChangePlanner {
                 .filter(change -> change.effect() != Effect.NONE)
                 .map(ServerChange::name)
                 .toList();
-        Function<List<ServerName>, Result> planFromDeclared = declared -> new ChangePlanner(
-                        comparison,
-                        forecast.with(replacements.find().map(input::with).orElse(input)),
-                        replacements.find().map(found -> found.applyTo(target)).orElse(target),
-                        hosting,
-                        installed,
-                        intermediate.withDeclared(declared))
-                .plan(previous, ChangeScope.of(servers), Restarts.AS_NEEDED, lost, Staging.SERVERS);
-        Result result = planFromDeclared.apply(Lists.without(servers, changing));
+        BiFunction<Optional<IntermediateConfiguration>, List<ServerName>, Result> planFromDeclared =
+                (configuration, declared) -> new ChangePlanner(
+                                comparison,
+                                forecast.with(configuration.map(input::with).orElse(input)),
+                                configuration
+                                        .map(found -> found.applyTo(target))
+                                        .orElse(target),
+                                hosting,
+                                installed,
+                                intermediate.withDeclared(declared))
+                        .plan(previous, ChangeScope.of(servers), Restarts.AS_NEEDED, lost, Staging.SERVERS);
+        Result result = planFromDeclared.apply(replacements.find(), Lists.without(servers, changing));
+        if (changesReplicas(result)
+                && replacements.areUntouched()
+                && !replacements.find().equals(replacements.findVisible())) {
+            // Neither clients nor repairs reach a hidden stream, so such work comes first.
+            Result visible = planFromDeclared.apply(replacements.findVisible(), Lists.without(servers, changing));
+            result = changesReplicas(visible) ? visible : result;
+        }
         if (!changesServers(result)
                 && replacements.find().isPresent()
                 && !(result.plan() instanceof PlanResult.Refused)) {
             // An interrupted run has hidden the streams. With that stage, the one that ends it is known to be a reload.
-            result = planFromDeclared.apply(servers);
+            result = planFromDeclared.apply(replacements.find(), servers);
         }
         if (result.plan() instanceof PlanResult.Planned planned && changesServers(result)) {
             return Optional.of(replacements
@@ -421,6 +432,15 @@ public final class ChangePlanner {
                     .orElse(result));
         }
         return Optional.of(result).filter(found -> found.plan() instanceof PlanResult.Refused);
+    }
+
+    private static boolean changesReplicas(Result result) {
+        return result.plan() instanceof PlanResult.Planned planned
+                && planned.plan().steps().stream()
+                        .map(Step::action)
+                        .anyMatch(action -> action.is(Trait.RESTARTS_SERVER)
+                                || action.is(Trait.STARTS_SERVER)
+                                || action.is(Trait.CHANGES_REPLICAS));
     }
 
     private static boolean changesServers(Result result) {

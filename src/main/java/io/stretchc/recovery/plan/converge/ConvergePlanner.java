@@ -260,7 +260,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
         ServerVersion running = versions.get(0);
         boolean isOutdated = Upgrades.isUpgrade(declared, running);
-        if (!isOutdated && context.input().source().isAmongIntermediates()) {
+        if (!isOutdated && changesSharedSettings()) {
             return;
         }
         String remedy = isOutdated
@@ -271,6 +271,14 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 The topology declares nats-server %s, but the servers run %s.
 
                 %s""", declared, running, remedy);
+    }
+
+    /** Streams are replaced after the upgrade, so they are not hidden before it. */
+    private boolean changesSharedSettings() {
+        IntermediateConfiguration intermediate = context.input().source().intermediate();
+        return change.partial()
+                && context.input().source().isAmongIntermediates()
+                && (intermediate == null || intermediate.hiddenStreams().isEmpty());
     }
 
     private void checkStandInsAreAccountedFor() {

@@ -49,6 +49,17 @@ public final class ReplacementConfiguration {
                 .filter(configuration -> !configuration.equals(IntermediateConfiguration.NONE));
     }
 
+    /** Returns whether no run has begun a replacement, so that clients may still use all streams. */
+    public boolean areUntouched() {
+        return replacements.stream().allMatch(PendingReplacement::isUntouched);
+    }
+
+    /** Returns how it differs from the topology while no stream is hidden yet. */
+    public Optional<IntermediateConfiguration> findVisible() {
+        return Optional.of(IntermediateConfiguration.NONE.keeping(formerAccounts.findKept()))
+                .filter(configuration -> !configuration.equals(IntermediateConfiguration.NONE));
+    }
+
     /** Returns why the streams cannot be replaced even with it, so that no server gets it in vain. */
     public Optional<PlanResult> findRefusalAfter(Forecast configured) {
         var planner = new ReplacementPlanner(topology, configured.input().snapshot());
