@@ -9,7 +9,6 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.release.KnownSettings;
@@ -108,10 +107,6 @@ final class EncryptionChanges {
         if (!cluster.name().equals(topology.backbone().name())) {
             return Optional.of(
                     "No plan restarts the servers of a leaf cluster. Back up its streams, and restore them on empty stores.");
-        }
-        if (topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES) {
-            return Optional.of(
-                    "The Kubernetes driver cannot change the key. Replace the servers with new ones that have the new key.");
         }
         Map<String, Long> voters =
                 cluster.voters().stream().collect(Collectors.groupingBy(ServerModel::cluster, Collectors.counting()));
