@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +26,10 @@ final class VariableMask {
         var result = new ConfBlock();
         Object secrets = running.containsKey("include") ? null : compiled.get("include");
         running.forEach((name, value) -> {
-            if (value instanceof UnresolvedVariable
-                    && STORE_KEYS.contains(name.toLowerCase(Locale.ROOT))
-                    && compiled.get(name) instanceof UnresolvedVariable) {
-                result.put(name, value, running.location(name)); // Another variable means another key.
+            Optional<UnresolvedVariable> storeKey =
+                    findVariable(running, name).filter(variable -> STORE_KEYS.contains(name.toLowerCase(Locale.ROOT)));
+            if (storeKey.isPresent() && compiled.get(name) instanceof UnresolvedVariable) {
+                result.put(name, storeKey.get(), running.location(name)); // Another variable means another key.
             } else if (secrets == null || compiled.containsKey(name) || !Secrets.isSecretKey(name)) {
                 result.put(name, maskValue(value, compiled.get(name)), running.location(name));
             } else {
@@ -39,6 +40,17 @@ final class VariableMask {
             result.put("include", secrets, null); // such a file defines only variables
         }
         return result;
+    }
+
+    /** Returns the environment variable of a setting, whether or not it had a value when the file was read. */
+    private static Optional<UnresolvedVariable> findVariable(ConfBlock block, String name) {
+        if (block.get(name) instanceof UnresolvedVariable unresolved) {
+            return Optional.of(unresolved);
+        }
+        return Optional.ofNullable(block.location(name))
+                .filter(ConfBlock.Location::fromEnvironment)
+                .map(ConfBlock.Location::variable)
+                .map(UnresolvedVariable::new);
     }
 
     private static Object maskValue(Object running, @Nullable Object compiled) {

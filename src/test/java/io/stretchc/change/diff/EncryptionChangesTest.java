@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.compile.ConfigCompiler;
-import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EncryptionChangesTest {
     private static final String TOPOLOGY = """
@@ -52,13 +57,19 @@ class EncryptionChangesTest {
         assertThat(obstacles(before, after)).isEmpty();
     }
 
-    @Test
-    void anotherVariableThanInTheInstalledFileIsAnotherKey() {
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = "secret")
+    void anotherVariableThanInTheInstalledFileIsAnotherKey(@Nullable String valueOfA) throws ConfException {
         TopologyComparison comparison = Diffs.comparison();
-        List<ServerConf> installed =
-                comparison.compiler().texts(topology("key: { env: A }").backbone(), server -> true).values().stream()
-                        .map(text -> ServerConf.of("nats.conf", SettingChanges.read(text, "")))
-                        .toList();
+        var installed = new ArrayList<ServerConf>();
+        for (String text : comparison
+                .compiler()
+                .texts(topology("key: { env: A }").backbone(), server -> true)
+                .values()) {
+            ConfReader reader = ConfReader.forCompiled("", variable -> variable.equals("A") ? valueOfA : null);
+            installed.add(ServerConf.of("nats.conf", reader.read("", text)));
+        }
 
         for (String variable : List.of("A", "B")) {
             ResolvedTopology after = topology("key: { env: " + variable + " }");
