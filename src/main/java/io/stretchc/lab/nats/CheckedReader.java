@@ -136,7 +136,7 @@ record CheckedReader(CheckedStream stream, JetStreamClient account) {
         }
     }
 
-    void requireObjects(List<ReadMessage> messages, ObjectStore store)
+    void requireObjects(List<ReadMessage> messages, ObjectStore store, Set<Long> unansweredPuts)
             throws IOException, JetStreamApiException, InterruptedException, NoSuchAlgorithmException {
         SortedMap<String, ReadMessage> current = findCurrent(messages);
         current.values().removeIf(message -> ApplicationCall.isChunk(message.subject(), message.value()));
@@ -144,6 +144,7 @@ record CheckedReader(CheckedStream stream, JetStreamClient account) {
                 "objects",
                 current.keySet(),
                 store.getList().stream().map(ObjectInfo::getObjectName).toList());
+        current.values().removeIf(message -> unansweredPuts.contains(message.value()));
         for (ReadMessage message : current.values()) {
             var content = new ByteArrayOutputStream();
             store.get(message.subject(), content);

@@ -32,10 +32,12 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -56,6 +58,9 @@ final class JnatsContentTransport implements ContentTransport {
 
     /** The ID of the chunks of each object, by its value. */
     private final Map<Long, String> nuids = new HashMap<>();
+
+    /** The client library purges the chunks of a put that gets no answer, although its description may have been stored. */
+    private final Set<Long> unansweredPuts = new HashSet<>();
 
     private JetStreamClient account;
     private long reconnects;
@@ -200,7 +205,9 @@ final class JnatsContentTransport implements ContentTransport {
                 .description(Long.toString(call.value()))
                 .chunkSize(CheckedStream.PAYLOAD_BYTES)
                 .build();
+        unansweredPuts.add(call.value());
         ObjectInfo stored = store().put(meta, new ByteArrayInputStream(CheckedReader.objectOf(call.value())));
+        unansweredPuts.remove(call.value());
         nuids.put(call.value(), stored.getNuid());
         if (call.target() != 0) {
             purge("C." + nuids.get(call.target()));
@@ -265,7 +272,7 @@ final class JnatsContentTransport implements ContentTransport {
             switch (stream.type()) {
                 case STREAM -> {}
                 case BUCKET -> reader().requireKeys(messages, bucket());
-                case OBJECT_STORE -> reader().requireObjects(messages, store());
+                case OBJECT_STORE -> reader().requireObjects(messages, store(), unansweredPuts);
             }
             return messages;
         });
