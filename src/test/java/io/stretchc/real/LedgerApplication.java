@@ -123,7 +123,7 @@ final class LedgerApplication implements AutoCloseable {
         assertThat(received).as(subject).isEqualTo(expected);
     }
 
-    /** The same across restarts, which can lose an acknowledgement: a message may then follow itself. */
+    /** Like {@link #assertWorkedOffOnce}, but allows an immediate redelivery: a restart can lose an acknowledgement. */
     void assertWorkedOffInOrder() {
         List<String> expected = stopAndDrain();
         assertThat(IntStream.range(0, received.size())

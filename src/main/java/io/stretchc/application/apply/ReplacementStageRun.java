@@ -119,7 +119,7 @@ final class ReplacementStageRun implements AutoCloseable {
         Optional<String> exposure = findExposure();
         if (exposure.isPresent()) {
             if (pending.isEmpty()) {
-                return; // A later stage has begun.
+                return; // The copy has lost its marks, which is the last change of a replacement.
             }
             throw ApplyFailure.stale(ApplyFailure.Reason.PLAN_STALE, List.of(exposure.get()));
         }

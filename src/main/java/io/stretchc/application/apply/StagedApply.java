@@ -251,7 +251,7 @@ public final class StagedApply implements ApplyTarget {
         return end;
     }
 
-    /** After a failure that has restored all streams, clients can use them again. A resumed run hides them anew. */
+    /** After a failure that has restored all streams, clients can use them again. A resumed run hides them again. */
     private void replaceWhileHidden(Stage stage, StreamReplacement replacement, Consent consent)
             throws ApplyFailure, QueryFault, RecorderFault {
         HidingStages hiding = HidingStages.around(plan, stage).orElse(null);
@@ -294,7 +294,7 @@ public final class StagedApply implements ApplyTarget {
     /** Runs a stage out of its turn, from the cluster as it is. The journal of the plan does not count that. */
     private void repeat(Stage stage, Consent consent) throws ApplyFailure, QueryFault, RecorderFault {
         var again = new Stage(stage.id(), stage.kind(), /* view= */ null, stage.plan(), /* isForecast= */ true);
-        if (createRun(again, consent).apply(() -> {}) != ExitCode.OK) {
+        if (createRun(again, consent).apply(ApplyRun.StartListener.NONE) != ExitCode.OK) {
             throw ApplyFailure.stopped(Reason.STAGE_FAILED, "the verification of `%s` has failed", stage.id());
         }
     }

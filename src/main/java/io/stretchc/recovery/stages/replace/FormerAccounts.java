@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The accounts that streams move out of. One that the topology no longer serves is <em>retired</em>: the servers keep it until all
+ * The accounts that streams move out of. One without JetStream in the topology is <em>retired</em>: the servers keep it until all
  * its streams have moved. They serve the global account beside another only until they restart (2.12.15, 2.15.4).
  *
  * @param existing all streams before the change

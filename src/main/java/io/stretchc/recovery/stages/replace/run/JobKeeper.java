@@ -62,7 +62,7 @@ record JobKeeper(ReplacementSession session, String origin, String copy) {
 
     /**
      * Waits until the mirror has acknowledged all messages, which it does after a second without any (2.15.4). A work queue
-     * keeps a finished job until then, and for good if the mirror is promoted earlier.
+     * keeps a finished job until then, and permanently if the mirror is promoted earlier.
      */
     void awaitAcknowledgements() throws ApplyFailure, QueryFault {
         List<String> mirrors = findConsumersOfMirror();
