@@ -162,11 +162,10 @@ final class StreamEditIT {
 
     @Test
     void anImpossibleChangeIsRefusedAndDriftDoesNotRecommendIt() throws IOException {
-        cluster.createStream("{\"name\":\"QUEUE\",\"retention\":\"workqueue\"}");
-        String topology = cluster.writeTopology("{ name: QUEUE, account: APP, retention: limits }");
+        cluster.createStream("{\"name\":\"LATE\",\"first_seq\":10,\"retention\":\"workqueue\"}");
+        String topology = cluster.writeTopology("{ name: LATE, account: APP, first_seq: 10, retention: limits }");
 
-        assertRefused(
-                cluster.stretchc("plan", topology, "-o", cluster.newFile()), "`retention`", "`workqueue`", "`limits`");
+        assertRefused(cluster.stretchc("plan", topology, "-o", cluster.newFile()), "retention", "`first_seq`");
         CommandRun drift = cluster.stretchc("drift", topology);
         assertThat(drift.code()).isEqualTo(3);
         assertThat(drift.err()).doesNotContain("stretchc plan");
