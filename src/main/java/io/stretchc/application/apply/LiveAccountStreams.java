@@ -276,7 +276,7 @@ record LiveAccountStreams(ApplyCluster cluster, String account, String api, Cloc
     @Override
     public void updateConsumer(String stream, SiteConsumer consumer, String config) throws ApplyFailure, QueryFault {
         String target = stream + "." + consumer.name();
-        List<String> settings = ConsumerEdit.betweenConfigurations(consumer.config(), config).stream()
+        List<String> settings = StreamSettingChange.between(consumer.config(), config).stream()
                 .map(StreamSettingChange::setting)
                 .toList();
         if (settings.stream().anyMatch(setting -> !setting.equals(ConsumerEdit.PAUSE_UNTIL))) {

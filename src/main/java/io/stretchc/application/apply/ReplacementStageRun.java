@@ -16,13 +16,10 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
-import io.stretchc.recovery.stages.replace.AccountMove;
 import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
-import io.stretchc.recovery.stages.replace.run.AccountMoveRun;
-import io.stretchc.recovery.stages.replace.run.MoveSessions;
 import io.stretchc.recovery.stages.replace.run.ReplacementRun;
 import io.stretchc.recovery.stages.replace.run.ReplacementSession;
 import java.nio.file.Path;
@@ -123,21 +120,12 @@ final class ReplacementStageRun implements AutoCloseable {
             }
             throw ApplyFailure.stale(ApplyFailure.Reason.PLAN_STALE, List.of(exposure.get()));
         }
-        ReplacementSession session = createSession(approved.stream().account(), isInterrupted);
-        AccountMove move = approved.move();
         listener.onStart();
-        if (move != null) {
-            var sessions = new MoveSessions(
-                    createSession(move.formerAccount(), isInterrupted),
-                    session,
-                    new LiveStreamTransfer(
-                            cluster, move.formerAccount(), approved.stream().account()));
-            new AccountMoveRun(sessions, approved).run(pending);
-        } else if (pending.isPresent()) {
-            new ReplacementRun(session, approved).run();
-        } else {
-            new ReplacementRun(session, approved).finish();
-        }
+        ReplacementRun.complete(
+                approved,
+                pending,
+                account -> createSession(account, isInterrupted),
+                (former, account) -> new LiveStreamTransfer(cluster, former, account));
     }
 
     /** Returns whether the stream has yet to be replaced, and clients can reach it. */

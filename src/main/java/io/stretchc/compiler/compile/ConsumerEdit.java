@@ -11,8 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Finds the values that must change for a consumer to match its declaration. Omitted keys follow the {@link
@@ -109,23 +107,6 @@ public final class ConsumerEdit {
                         targets.set(setting.name(), targets.declared().get(setting.name())));
         targets.setCommonTargets(SettingTable.CONSUMER);
         return targets.changes();
-    }
-
-    /** Returns the changes that turn one live configuration into another. The metadata of nats-server is left out. */
-    public static List<StreamSettingChange> betweenConfigurations(String before, String after) {
-        var current = new StreamSettings(before);
-        var wanted = new StreamSettings(after);
-        var settings = new TreeSet<String>();
-        Stream.of(before, after)
-                .forEach(config -> StreamRequest.parse(config).fieldNames().forEachRemaining(settings::add));
-        settings.remove(StreamSettings.METADATA);
-        Stream.concat(current.metadataSettings().stream(), wanted.metadataSettings().stream())
-                .filter(setting -> !OriginalPlacement.isReservedKey(StreamSettings.key(setting)))
-                .forEach(settings::add);
-        return settings.stream()
-                .filter(setting -> !StreamSettings.areEquivalent(setting, current.get(setting), wanted.get(setting)))
-                .map(setting -> StreamSettingChange.of(setting, current.get(setting), wanted.get(setting)))
-                .toList();
     }
 
     /** Returns the changes that no update can make, so that the consumer must be deleted and created again. */

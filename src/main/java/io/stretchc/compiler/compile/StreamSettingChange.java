@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One value of a stream or consumer that an update changes.
@@ -33,6 +34,23 @@ public record StreamSettingChange(
 
     static StreamSettingChange of(String setting, JsonNode before, JsonNode after) {
         return new StreamSettingChange(setting, json(redacted(setting, before)), json(after));
+    }
+
+    /** Returns the changes that turn one live configuration into another. The metadata of nats-server is left out. */
+    public static List<StreamSettingChange> between(String before, String after) {
+        var current = new StreamSettings(before);
+        var wanted = new StreamSettings(after);
+        var settings = new TreeSet<String>();
+        Stream.of(before, after)
+                .forEach(config -> StreamRequest.parse(config).fieldNames().forEachRemaining(settings::add));
+        settings.remove(StreamSettings.METADATA);
+        Stream.concat(current.metadataSettings().stream(), wanted.metadataSettings().stream())
+                .filter(setting -> !OriginalPlacement.isReservedKey(StreamSettings.key(setting)))
+                .forEach(settings::add);
+        return settings.stream()
+                .filter(setting -> !StreamSettings.areEquivalent(setting, current.get(setting), wanted.get(setting)))
+                .map(setting -> of(setting, current.get(setting), wanted.get(setting)))
+                .toList();
     }
 
     /** The field of the JetStream API that holds the setting. */

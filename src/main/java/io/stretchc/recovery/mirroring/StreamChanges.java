@@ -1,7 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.RequiredLimits;
@@ -112,7 +111,7 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
 
         /** Adds an update of a consumer, unless it has this configuration. */
         public void edit(StreamId stream, SiteConsumer consumer, String config) {
-            List<StreamSettingChange> changes = ConsumerEdit.betweenConfigurations(consumer.config(), config);
+            List<StreamSettingChange> changes = StreamSettingChange.between(consumer.config(), config);
             if (!changes.isEmpty()) {
                 add(new ConsumerAction.EditConsumer(stream, consumer.name(), changes));
             }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
@@ -52,8 +52,7 @@ class SettingsOfTheStandbyTest {
         operator.sites.lose(EAST);
         operator.apply(operator.planWithout(EAST));
 
-        assertThat(ConsumerEdit.betweenConfigurations(audit(WEST).config(), EXPIRING))
-                .isEmpty();
+        assertThat(StreamSettingChange.between(audit(WEST).config(), EXPIRING)).isEmpty();
     }
 
     @Test
@@ -97,8 +96,7 @@ class SettingsOfTheStandbyTest {
         operator.saveCheckpoint();
         operator.apply(operator.plan());
 
-        assertThat(ConsumerEdit.betweenConfigurations(audit(WEST).config(), config))
-                .isEmpty();
+        assertThat(StreamSettingChange.between(audit(WEST).config(), config)).isEmpty();
         assertThat(audit(WEST).ackFloor()).hasValue(3);
     }
 

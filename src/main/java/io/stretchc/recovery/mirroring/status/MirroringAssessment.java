@@ -2,7 +2,6 @@ package io.stretchc.recovery.mirroring.status;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StreamEnds;
-import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
@@ -212,7 +211,7 @@ public final class MirroringAssessment {
             return Optional.empty(); // It is reported as unsupported.
         }
         String wanted = ConsumerCopies.asResettable(original, mirror).configOfCopy(state.time());
-        List<String> settings = ConsumerEdit.betweenConfigurations(copy.config(), wanted).stream()
+        List<String> settings = StreamSettingChange.between(copy.config(), wanted).stream()
                 .map(StreamSettingChange::setting)
                 .toList();
         return settings.isEmpty()

@@ -4,6 +4,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.ConsumerLimits;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.StreamSpec;
@@ -156,7 +157,7 @@ public record ConsumerCopies(StageContext context) {
                 changes.add(new ConsumerAction.DeleteConsumer(mirror.id(), copy.name()));
             }
             changes.add(new ConsumerAction.CreateConsumer(
-                    mirror.id(), original.name(), ConsumerEdit.betweenConfigurations("{}", config)));
+                    mirror.id(), original.name(), StreamSettingChange.between("{}", config)));
         }
         // A position beyond the end of the mirror would skip the messages that get those sequences after a failover.
         long wantedFloor = Math.min(originalFloor, mirror.stored().lastSequence());
@@ -167,7 +168,7 @@ public record ConsumerCopies(StageContext context) {
 
     /** nats-server refuses a reset to before the start of a consumer, so only one that delivers all can always go back. */
     private static boolean canBeUpdated(SiteConsumer copy, String config, long originalFloor) {
-        return ConsumerEdit.findImmutable(ConsumerEdit.betweenConfigurations(copy.config(), config))
+        return ConsumerEdit.findImmutable(StreamSettingChange.between(copy.config(), config))
                         .isEmpty()
                 && (copy.deliversAll() || copy.ackFloor().orElseThrow() <= originalFloor);
     }

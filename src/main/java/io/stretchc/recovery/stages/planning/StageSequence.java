@@ -71,7 +71,7 @@ public record StageSequence(List<Stage> stages, PlanResult.@Nullable Refused ref
             List<PendingReplacement> replacements = findDue(replacer, result);
             if (!replacements.isEmpty()) {
                 List<Refusal> refusals = replacements.stream()
-                        .flatMap(pending -> replacer.findRefusal(pending).stream())
+                        .flatMap(pending -> replacer.verify(pending).stream())
                         .toList();
                 forecast = planning.prepare(forecast.afterReplacing(replacements));
                 result = refusals.isEmpty() ? planning.planNext(forecast) : new PlanResult.Refused(refusals);

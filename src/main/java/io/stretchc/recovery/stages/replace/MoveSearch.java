@@ -8,7 +8,6 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -70,7 +69,9 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
                         ? PendingReplacement.formOf(source).observationOfIds().toSeconds()
                         : 0,
                 new AccountMove(
-                        origin.account(), isThroughTemporary, findHold(source).toSeconds()));
+                        origin.account(),
+                        isThroughTemporary,
+                        PendingReplacement.formOf(source).observationOfIds().toSeconds()));
         return Optional.of(new PendingReplacement(replacement, source, parts));
     }
 
@@ -81,12 +82,6 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
     /** The stream has moved long ago, and is being replaced in its account. */
     private boolean isCopyOfOwn(StreamState temporary) {
         return PendingReplacement.formOf(temporary).isCopyOf(declared.name().text());
-    }
-
-    private static Duration findHold(StreamState source) {
-        return PendingReplacement.formOf(source).removesAcknowledged()
-                ? PendingReplacement.formOf(source).duplicateWindow()
-                : Duration.ZERO;
     }
 
     /** An archive of files has only the consumers that the leader of the stream stores in files. */

@@ -9,7 +9,6 @@ import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.platform.json.JsonText;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,9 +23,6 @@ import java.util.stream.Stream;
 public record ReplacementForm(String json) {
     /** The paused consumer that keeps the jobs of a work queue from being consumed by its copy. */
     public static final String KEEPER = "stretchc_keeper";
-
-    /** The default duplicate window. A replacement does not wait longer for the IDs of removed messages to expire. */
-    private static final Duration MAX_OBSERVATION_OF_IDS = Duration.ofMinutes(2);
 
     private static final String TEMPORARY_PREFIX = "STRETCHC_REPLACING_";
     private static final String METADATA = "metadata";
@@ -95,9 +91,7 @@ public record ReplacementForm(String json) {
 
     /** Returns for how long its copy must have seen every message to know the IDs of those that it has removed. */
     public Duration observationOfIds() {
-        return removesAcknowledged()
-                ? Collections.min(List.of(duplicateWindow(), MAX_OBSERVATION_OF_IDS))
-                : Duration.ZERO;
+        return removesAcknowledged() ? duplicateWindow() : Duration.ZERO;
     }
 
     /** Returns whether clients can write to it. */

@@ -16,6 +16,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,9 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
 
     /** The {@code max_ack_pending} of the consumer through which a mirror reads a work queue or an interest stream (2.15.4). */
     private static final int UNACKNOWLEDGED_BY_MIRROR = 1000;
+
+    /** The copy runs beside such a stream for a whole duplicate window, while the stream may be hidden. */
+    private static final Duration MAX_OBSERVATION_OF_IDS = Duration.ofMinutes(5);
 
     record Obstacle(String cause, String remedy) {}
 
@@ -93,8 +97,8 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         if (cluster.isMirroredSite()) {
             return obstacle("the mirror in the other site would lose its origin", REVERT);
         }
-        if (cluster.isSuperCluster() || !cluster.externalGateways().isEmpty()) {
-            return obstacle("stretchc does not replace streams in a super-cluster", REVERT);
+        if (!cluster.externalGateways().isEmpty()) {
+            return obstacle("the topology does not manage all clusters whose clients use it", REVERT);
         }
         if (!ServerFact.MIRRORS_PROMOTED.isTrueFor(version)) {
             return obstacle(Messages.format("nats-server %s cannot promote a mirror", version), """
@@ -197,6 +201,16 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
         }
         if (!pending.replacement().usesMirror()) {
             return Optional.empty();
+        }
+        if (pending.replacement().idWaitSeconds() > MAX_OBSERVATION_OF_IDS.toSeconds()) {
+            long minutes = MAX_OBSERVATION_OF_IDS.toMinutes();
+            return obstacle(
+                    Messages.format(
+                            "its copy would accept duplicates of acknowledged messages: their IDs are collected for at most %s minutes, and its `duplicate_window` is longer",
+                            minutes),
+                    Messages.format(
+                            "If a shorter window is acceptable meanwhile, run `nats stream edit --dupe-window=%sm`. The plan sets a declared one afterwards.",
+                            minutes));
         }
         ParsedStreamConfig limits = config.parsed();
         if (!config.hasLimitsRetention()

@@ -40,6 +40,11 @@ public final class ReplacementConfiguration {
         return !replacements.isEmpty() && arePossible;
     }
 
+    /** Returns whether they are due, and need another configuration than the declared one. */
+    public boolean areIntermediate() {
+        return areDue() && find().isPresent();
+    }
+
     /** Returns how it differs from the topology; empty if it does not. */
     public Optional<IntermediateConfiguration> find() {
         return Optional.of(IntermediateConfiguration.hiding(replacements.stream()

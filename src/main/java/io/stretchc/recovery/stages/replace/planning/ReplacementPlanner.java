@@ -15,8 +15,10 @@ import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.ReplacementRules;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
+import io.stretchc.recovery.stages.replace.simulate.ReplacementSimulation;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Finds the replacements that a cluster needs, and whether it has the servers and the room for them. */
@@ -43,6 +45,13 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
                         : refuseUnsettled(pending).or(() -> refuseWithoutRoom(pending)));
     }
 
+    /** Also simulates it, which takes longer. */
+    public Optional<Refusal> verify(PendingReplacement pending) {
+        return findRefusal(pending)
+                .or(() -> ReplacementSimulation.findRefusal(
+                        pending, snapshot.oldestVersion().orElseThrow()));
+    }
+
     private Optional<Refusal> refuseUnsettled(PendingReplacement pending) {
         StreamState source = pending.source();
         boolean isSettled = source.live().leader() != null
@@ -56,6 +65,13 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
                     "it is not fully replicated",
                     "Run `stretchc status TOPOLOGY`.");
         }
+        if (findCandidates(source).stream().map(ServerState::cluster).distinct().count() > 1) {
+            return refuse(
+                    Refusal.Reason.UNSUPPORTED_CHANGE,
+                    pending,
+                    "its placement names no cluster, so its copy could be created in another one",
+                    "Name the cluster that has it, with `nats stream edit --cluster`.");
+        }
         if (findCandidates(source).size() < source.config().replicas()) {
             return refuse(
                     Refusal.Reason.TOO_FEW_SERVERS,
@@ -68,9 +84,11 @@ public record ReplacementPlanner(ResolvedTopology topology, ClusterSnapshot snap
 
     /** The meta leader may place a copy on any of these. */
     private List<ServerState> findCandidates(StreamState stream) {
+        String cluster = Objects.requireNonNullElse(stream.config().placementCluster(), "");
         return snapshot.ownClusterServers().stream()
                 .filter(server -> server.jetstream() == ServerState.JetStream.ENABLED
                         && Tag.matches(server.tags(), stream.config().placementTags()))
+                .filter(server -> cluster.isEmpty() || cluster.equals(server.cluster()))
                 .toList();
     }
 

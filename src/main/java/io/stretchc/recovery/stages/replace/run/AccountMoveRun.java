@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  * Moves a stream to another account, and derives what is left from the streams as they are. That takes one {@link
  * AccountHandover}. If a temporary stream moves instead, a {@link StreamHandover} comes before it, and one after it.
  */
-public record AccountMoveRun(MoveSessions sessions, StreamReplacement replacement) {
+record AccountMoveRun(MoveSessions sessions, StreamReplacement replacement) {
     /**
      * Does what is left.
      *
      * @param pending empty if only the consumers may still be paused
      */
-    public void run(Optional<PendingReplacement> pending) throws ApplyFailure {
+    void run(Optional<PendingReplacement> pending) throws ApplyFailure {
         ReplacementRun.explainFailureOf(
                 () -> {
                     if (pending.isPresent()) {

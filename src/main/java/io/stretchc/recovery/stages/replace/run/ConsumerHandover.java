@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.messages.RawStream;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.platform.json.JsonText;
@@ -132,7 +133,7 @@ record ConsumerHandover(AccountStreams origins, String origin, ReplacementSessio
     }
 
     private static boolean canBeUpdated(SiteConsumer consumer, String config) {
-        return ConsumerEdit.findImmutable(ConsumerEdit.betweenConfigurations(consumer.config(), config))
+        return ConsumerEdit.findImmutable(StreamSettingChange.between(consumer.config(), config))
                 .isEmpty();
     }
 

@@ -1,4 +1,4 @@
 package io.stretchc.recovery.stages.replace.run;
 
 /** The two accounts of a move, and the way from the former one to the other. */
-public record MoveSessions(ReplacementSession former, ReplacementSession target, StreamTransfer transfer) {}
+record MoveSessions(ReplacementSession former, ReplacementSession target, StreamTransfer transfer) {}

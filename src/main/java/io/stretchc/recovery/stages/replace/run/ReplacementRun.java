@@ -3,10 +3,13 @@ package io.stretchc.recovery.stages.replace.run;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.stages.replace.AccountMove;
+import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Replaces a stream, and derives what is left from the streams as they are. A new name takes one {@link StreamHandover}. The
@@ -22,13 +25,35 @@ public record ReplacementRun(ReplacementSession session, StreamReplacement repla
         String describe() throws QueryFault;
     }
 
-    public void run() throws ApplyFailure {
-        explainFailureOf(this::replace, replacement, this::describeState);
+    /** Opens the session for an account. */
+    public interface Sessions {
+        ReplacementSession open(String account) throws QueryFault;
     }
 
-    /** Completes a replacement whose origin is gone. */
-    public void finish() throws ApplyFailure {
-        explainFailureOf(this::openConsumers, replacement, this::describeState);
+    /**
+     * Does what is left of an approved replacement.
+     *
+     * @param left empty if its origin is gone, and only the consumers may still be paused
+     * @param transfers creates the transfer from a former account to the new one
+     */
+    public static void complete(
+            StreamReplacement approved,
+            Optional<PendingReplacement> left,
+            Sessions sessions,
+            BiFunction<String, String, StreamTransfer> transfers)
+            throws ApplyFailure, QueryFault {
+        String account = approved.stream().account();
+        AccountMove move = approved.move();
+        if (move != null) {
+            var both = new MoveSessions(
+                    sessions.open(move.formerAccount()),
+                    sessions.open(account),
+                    transfers.apply(move.formerAccount(), account));
+            new AccountMoveRun(both, approved).run(left);
+        } else {
+            var run = new ReplacementRun(sessions.open(account), approved);
+            explainFailureOf(left.isPresent() ? run::replace : run::openConsumers, approved, run::describeState);
+        }
     }
 
     static void explainFailureOf(Work work, StreamReplacement replacement, StateReport state) throws ApplyFailure {
