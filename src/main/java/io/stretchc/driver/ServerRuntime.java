@@ -1,8 +1,11 @@
 package io.stretchc.driver;
 
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
@@ -32,7 +35,12 @@ public interface ServerRuntime extends Driver {
     }
 
     /** Stops a server, and starts it empty with its compiled configuration. Both calls can be repeated. */
-    default Outcome restartEmpty(ServerModel server) {
+    default Outcome restartEmpty(ClusterModel cluster, ConfigureServer action) {
+        ServerModel server = cluster.all()
+                .filter(model -> model.name().equals(action.server())
+                        && (model.role() == Role.STAND_IN) == (action.role() == Role.STAND_IN))
+                .findFirst()
+                .orElseThrow();
         Outcome stopped = stop(new StopServer(server.name(), server.role()));
         return stopped instanceof Outcome.Acted
                 ? start(new StartServer(

@@ -122,6 +122,13 @@ class ConfigurationEvidenceTest {
 
         assertThat(run("plan", WITH_ROUTE_PASSWORD, cluster).err()).contains("`ROUTE` may have a new route password");
         assertThat(run("plan", WITH_ROUTE_PASSWORD, cluster, "--restart").out()).contains("configure-us_1");
+
+        String from = Files.writeString(work.resolve("from.yaml"), WITH_ROUTE_PASSWORD)
+                .toString();
+        String edited = WITH_ROUTE_PASSWORD.replace("defaults:\n", "defaults:\n  limits: { max_connections: 500 }\n");
+        assertThat(edited).isNotEqualTo(WITH_ROUTE_PASSWORD);
+        assertThat(run("plan", edited, cluster, "--from", from).err())
+                .contains("`ROUTE` may have a new route password");
     }
 
     @Test

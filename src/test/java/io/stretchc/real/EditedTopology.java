@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A topology before and after some {@link TopologyEdit edits}. Site {@code a} has three servers, and {@code b} may have one. */
+/** A topology before and after some {@link TopologyEdit edits}. Site {@code a} has three servers, and {@code b} may have some. These
+ * share a unique tag, so that a stream survives their loss. */
 final class EditedTopology {
+    static final int FIRST_OF_B = 4;
+
     private static final String TEXT = """
             format: 1
-            cluster: { name: C, server_version: "%s", routes: { mode: full_mesh, <ROUTES> } }
+            cluster: { name: C, server_version: "%s", unique_tag: "unique:", routes: { mode: full_mesh, <ROUTES> } }
             defaults:
               host: 127.0.0.1
               listen: 127.0.0.1
@@ -60,7 +63,7 @@ final class EditedTopology {
         }
 
         String write() {
-            String sites = site("a", 1, 3) + (size > 3 ? ", " + site("b", 4, size) : "");
+            String sites = site("a", 1, 3) + (size > 3 ? ", " + site("b", FIRST_OF_B, size) : "");
             String text = TEXT.formatted(version, sites);
             for (Slot slot : Slot.values()) {
                 text = text.replace("<" + slot + ">", String.join(slot == Slot.TOP ? "\n" : ",\n    ", at(slot)));
@@ -70,9 +73,10 @@ final class EditedTopology {
 
         private String site(String name, int first, int last) {
             return IntStream.rangeClosed(first, last)
-                    .mapToObj(number -> "{ name: n%s, ports: { client: %s, cluster: %s } }"
-                            .formatted(number, firstPort + number, routePortOf(number)))
-                    .collect(Collectors.joining(", ", "{ name: " + name + ", servers: [", "] }"));
+                    .mapToObj(number -> "{ name: n%s, unique: n%s, ports: { client: %s, cluster: %s } }"
+                            .formatted(number, Math.min(number, FIRST_OF_B), firstPort + number, routePortOf(number)))
+                    .collect(Collectors.joining(
+                            ", ", "{ name: %s, replacements: %s, servers: [".formatted(name, replacements), "] }"));
         }
     }
 
@@ -82,6 +86,7 @@ final class EditedTopology {
     final List<String> planOptions = new ArrayList<>();
     private final Side before;
     private final Side after;
+    private int replacements;
 
     EditedTopology(String version, int firstPort, int size) {
         this.firstPort = firstPort;
@@ -108,6 +113,10 @@ final class EditedTopology {
     void upgrade(String from, String to) {
         before.version = from;
         after.version = to;
+    }
+
+    void declareReplacements() {
+        replacements = 1;
     }
 
     void moveRoutePorts() {

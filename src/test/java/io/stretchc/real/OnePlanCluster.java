@@ -147,14 +147,20 @@ final class OnePlanCluster implements AutoCloseable {
         servers.planAndApply("--drain", "b");
     }
 
-    /** Afterwards the host of the lost site is back, with an empty disk. */
+    /** Afterwards the hosts of the lost site are back, with empty disks. */
     void failOver() throws IOException {
-        ProcessHandle process = servers.processesOf("n4").get(0);
-        process.destroyForcibly();
-        process.onExit().join();
+        List<String> lost = IntStream.rangeClosed(EditedTopology.FIRST_OF_B, topology.size)
+                .mapToObj(number -> "n" + number)
+                .toList();
+        List<ProcessHandle> processes =
+                lost.stream().map(server -> servers.processesOf(server).get(0)).toList();
+        processes.forEach(ProcessHandle::destroyForcibly);
+        processes.forEach(process -> process.onExit().join());
         servers.plan("--lost", "b");
         servers.apply("--attest-lost", "b", "--reason", "killed by the test");
-        Files.move(servers.file("data/n4"), servers.file("lost-store"));
+        for (String server : lost) {
+            Files.move(servers.file("data/" + server), servers.file("lost-" + server));
+        }
     }
 
     /** Edits and compiles the topology, and keeps the former one as {@link EditedCluster#PREVIOUS}. */

@@ -19,10 +19,22 @@ record OnePlanDraw(int seed, Set<TopologyEdit> edits, State state) {
 
     /** What has happened to the cluster before the edit. */
     enum State {
-        HEALTHY,
-        DAMAGED,
-        DRAINED,
-        FAILED_OVER
+        HEALTHY(3),
+        DAMAGED(3),
+        DRAINED(4),
+        FAILED_OVER(4),
+        FAILED_OVER_FOR_NEW_NAMES(4),
+        DRAINED_WITH_ARBITERS(6),
+        FAILED_OVER_WITHOUT_QUORUM(6);
+
+        /** The others have tests of their own. */
+        static final Set<State> DEALT = Collections.unmodifiableSet(EnumSet.range(HEALTHY, FAILED_OVER));
+
+        final int servers;
+
+        State(int servers) {
+            this.servers = servers;
+        }
     }
 
     static OnePlanDraw of(int seed) {
@@ -31,7 +43,7 @@ record OnePlanDraw(int seed, Set<TopologyEdit> edits, State state) {
         do {
             hands = deal(random);
         } while (!hands.stream().allMatch(OnePlanDraw::isPlayable));
-        var states = new ArrayList<>(List.of(State.values()));
+        var states = new ArrayList<>(State.DEALT);
         states.add(states.get(random.nextInt(states.size())));
         Collections.shuffle(states, random);
         int position = Math.floorMod(seed - 1, SEEDS_PER_ROUND);

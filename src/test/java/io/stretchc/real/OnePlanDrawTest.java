@@ -16,7 +16,7 @@ final class OnePlanDrawTest {
 
         assertThat(draws).allSatisfy(draw -> assertThat(draw.edits()).hasSizeBetween(1, 4));
         assertThat(draws).flatMap(OnePlanDraw::edits).contains(TopologyEdit.values());
-        assertThat(draws).map(OnePlanDraw::state).contains(OnePlanDraw.State.values());
+        assertThat(draws).map(OnePlanDraw::state).containsAll(OnePlanDraw.State.DEALT);
         assertThat(draws).anyMatch(OnePlanDraw::losesJournal);
     }
 

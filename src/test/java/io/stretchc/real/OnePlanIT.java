@@ -74,6 +74,44 @@ final class OnePlanIT {
                 OnePlanIT::killAtEveryOtherChange);
     }
 
+    @Test
+    @Tag("long")
+    void arbitersLeaveBeforeTheStagesOfAnEdit() throws Exception {
+        run(
+                NEWER,
+                new OnePlanDraw(
+                        0,
+                        EnumSet.of(TopologyEdit.ROUTE_CREDENTIALS, TopologyEdit.STORAGE),
+                        State.DRAINED_WITH_ARBITERS),
+                apply -> {});
+    }
+
+    @Test
+    @Tag("long")
+    void standInsTakePartInTheStagesOfAnEdit() throws Exception {
+        run(
+                OLDER,
+                new OnePlanDraw(
+                        0,
+                        EnumSet.of(
+                                TopologyEdit.ROUTE_CREDENTIALS,
+                                TopologyEdit.ADDRESSES,
+                                TopologyEdit.ENCRYPTION_KEY,
+                                TopologyEdit.STORAGE),
+                        State.FAILED_OVER_WITHOUT_QUORUM),
+                apply -> {});
+    }
+
+    @Test
+    @Tag("long")
+    void serversAreUpgradedUnderTheNamesOfTheirFailback() throws Exception {
+        run(
+                NEWER,
+                new OnePlanDraw(
+                        0, EnumSet.of(TopologyEdit.UPGRADE, TopologyEdit.RENAME), State.FAILED_OVER_FOR_NEW_NAMES),
+                apply -> {});
+    }
+
     /** What happens between {@code plan} and the last {@code apply}. */
     interface Interruptions {
         void cause(KilledApply apply) throws IOException, InterruptedException;
@@ -101,8 +139,10 @@ final class OnePlanIT {
     }
 
     void run(String version, OnePlanDraw draw, Interruptions interruptions) throws Exception {
-        boolean needsSecondSite = draw.state() == State.DRAINED || draw.state() == State.FAILED_OVER;
-        var topology = new EditedTopology(version, FIRST_PORT, needsSecondSite ? 4 : 3);
+        var topology = new EditedTopology(version, FIRST_PORT, draw.state().servers);
+        if (draw.state() == State.FAILED_OVER_FOR_NEW_NAMES) {
+            topology.declareReplacements();
+        }
         Set<TopologyEdit> edits = draw.edits();
         edits.forEach(edit -> edit.declare(topology));
         topology.change(Form.named("LEDGER"), Form.named("LEDGER"));
@@ -145,8 +185,8 @@ final class OnePlanIT {
         switch (state) {
             case HEALTHY -> {}
             case DAMAGED -> cluster.damage(victim.before().name());
-            case DRAINED -> cluster.drain();
-            case FAILED_OVER -> cluster.failOver();
+            case DRAINED, DRAINED_WITH_ARBITERS -> cluster.drain();
+            case FAILED_OVER, FAILED_OVER_FOR_NEW_NAMES, FAILED_OVER_WITHOUT_QUORUM -> cluster.failOver();
         }
         applications.awaitTraffic();
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads plan files. */
-final class PlanFiles {
+public final class PlanFiles {
     private PlanFiles() {}
 
     /** Returns the hexadecimal digits of the plan's id, as {@code --approve} takes them. */
@@ -28,7 +28,7 @@ final class PlanFiles {
     }
 
     /** Returns the plans of the stages in a file, or its only plan. */
-    static List<Plan> readStages(Path file) throws IOException {
+    public static List<Plan> readStages(Path file) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             return StagedPlanCodec.isAtStartOf(in)
                     ? StagedPlanCodec.read(in, 1 << 24).plan().plans()

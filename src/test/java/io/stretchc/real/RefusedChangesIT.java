@@ -122,31 +122,20 @@ final class RefusedChangesIT {
     @Test
     @Tag("long")
     @Tag("refusals")
-    void storesAreMovedByHandOrRefilledFromThreeReplicas() throws IOException {
-        String moved = PLAIN.replace("./stores/", "./moved/");
-        String refilled = PLAIN.replace("./stores/", "./refilled/");
+    void storesAreRefilledInOtherDirectories() throws IOException {
         RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
 
-        cluster.assertRefused(moved, "stop it, move the directory, and start it");
-        cluster.compile(moved);
-        Path stores = Files.createDirectory(cluster.file("moved"));
-        for (int n = 1; n <= 3; n++) {
-            cluster.stop(n);
-            Files.move(cluster.file("stores/n" + n), stores.resolve("n" + n));
-            cluster.startByHand("C", n);
-        }
-        cluster.assertRefused(refilled, "scale it to three replicas");
-        String scaled = "streams: [{ name: R1, account: APP, subjects: [R1], replicas: 3 }]\n";
-        cluster.change(moved + scaled);
-        cluster.change(refilled + scaled);
+        cluster.change(PLAIN.replace("./stores/", "./refilled/"));
 
+        assertThat(cluster.file("refilled/n1/jetstream/APP/streams/R3")).isDirectory();
+        cluster.assertNoChanges();
         cluster.assertClientsContinue(1, "app");
     }
 
     @Test
     @Tag("long")
     @Tag("refusals")
-    void aServerLeavesAndReturnsWithoutJetStream() throws IOException {
+    void aServerIsReplacedByOneWithoutJetStream() throws IOException {
         String tagged = server(4).replace("ports:", "tags: [first], ports:");
         String routing = topology(servers(1, 2, 3, 4), "APP").replace("name: n4,", "name: n4, jetstream: false,");
         String placed = """
@@ -156,13 +145,27 @@ final class RefusedChangesIT {
         RefusedDeployment cluster =
                 RefusedDeployment.start(home, topology(servers(1, 2, 3) + ", " + tagged, "APP") + placed);
 
-        cluster.assertRefused(routing, "remove the servers from the topology");
-        String unplaced = "streams: [{ name: R1, account: APP, subjects: [R1], replicas: 1 }]\n";
-        cluster.change(PLAIN + unplaced);
-        Files.move(cluster.file("stores/n4"), cluster.file("n4.old"));
-        cluster.change(routing + unplaced);
+        cluster.assertRefused(routing, "a new name");
+        cluster.change(topology(servers(1, 2, 3, 5), "APP").replace("name: n5,", "name: n5, jetstream: false,")
+                + "streams: [{ name: R1, account: APP, subjects: [R1], replicas: 1 }]\n");
 
-        cluster.assertClientsContinue(4, "app");
+        cluster.assertClientsContinue(5, "app");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("refusals")
+    void aStreamOfASuperClusterIsReplacedInItsCluster() throws IOException {
+        String world = topologyOfSites(region("EAST", 1, 2, 3) + ", " + region("WEST", 4), "APP") + """
+                placements: [{ name: away, cluster: WEST }]
+                streams: [{ name: R1, account: APP, subjects: [R1], replicas: 1, placement: away, storage: file }]
+                """;
+        RefusedDeployment cluster = RefusedDeployment.start(home, world);
+
+        cluster.changeInStages(world.replace("storage: file", "storage: memory"), 4);
+
+        cluster.assertNoChanges();
+        cluster.assertClientsContinue(1, "app");
     }
 
     @Test

@@ -41,14 +41,14 @@ final class UnloadableIT {
 
     @Test
     @Tag("slow")
-    void upgradeIsRefusedUntilNoSubjectStartsWithAWildcard(@TempDir Path home) throws Exception {
+    void upgradeIsRefusedUnlessTheTopologyRemovesALeadingWildcard(@TempDir Path home) throws Exception {
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.10.27", 3, FIRST_PORT), home)) {
             cluster.createStream("EVENTS", "subjects: ['*.events'], num_replicas: 3");
             await().until(() -> cluster.publish("shop.events", 10));
 
             assertRefused(cluster.plan("--upgrade-to", "2.11.17"), "`APP/EVENTS`", "`*.events`");
 
-            cluster.api("STREAM.UPDATE.EVENTS", "name: EVENTS, subjects: [shop.events], num_replicas: 3");
+            cluster.declare("{ name: EVENTS, account: APP, subjects: [shop.events], replicas: 3 }");
             planAndApply(cluster, "--upgrade-to", "2.11.17");
 
             assertThat(cluster.findUnreadable("EVENTS", 1)).isEmpty();

@@ -83,9 +83,11 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
 
     /** Returns a scenario of the decision table as the operator wants it. */
     Scenario withOptions(Scenario scenario) {
-        return upgradesDirectly && scenario instanceof Scenario.Upgrade upgrade
-                ? new Scenario.Upgrade(upgrade.to(), /* direct= */ true)
-                : scenario;
+        return scenario instanceof Scenario.Upgrade upgrade && upgradesDirectly ? upgradeTo(upgrade.to()) : scenario;
+    }
+
+    Scenario.Upgrade upgradeTo(ServerVersion version) {
+        return new Scenario.Upgrade(version, upgradesDirectly);
     }
 
     /**
@@ -131,8 +133,14 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
     }
 
     /** Plans the part of the change that must precede a failback and an upgrade. */
-    PlanResult planSharedSettings(List<ServerName> lost, LiveTopology topology, Forecast forecast) {
-        return planStage(topology, forecast, (planner, previous, scope) -> planner.planSharedSettings(previous, lost));
+    PlanResult planPrerequisites(List<ServerName> lost, LiveTopology topology, Forecast forecast) {
+        return planStage(topology, forecast, (planner, previous, scope) -> planner.planPrerequisites(previous, lost));
+    }
+
+    /** Plans the part of the change that must precede an upgrade or a rollback to a version. */
+    PlanResult planPrerequisitesOf(ServerVersion version, LiveTopology topology, Forecast forecast) {
+        return planStage(
+                topology, forecast, (planner, previous, scope) -> planner.planPrerequisitesOf(version, previous));
     }
 
     private PlanResult planStage(LiveTopology topology, Forecast forecast, Planning planning) {
@@ -203,7 +211,7 @@ public final class ConfigChangeGoal implements PlanCreator.Goal {
         return check.refusePartialChange(targets.isEmpty() ? List.of() : configured)
                 .or(() -> check.refuseOtherFiles(previous))
                 .or(() -> restarts == Restarts.AS_NEEDED && !configured.isEmpty()
-                        ? check.refuseOtherValues()
+                        ? check.refuseOtherValues(previous)
                         : Optional.empty());
     }
 

@@ -165,10 +165,10 @@ public final class PlanCreator {
     /**
      * Returns the goal of upgrading all servers.
      *
-     * @param direct whether to skip the intermediate version that the upgrade would otherwise go through
+     * @param change has the options of the operator
      */
-    public Goal upgradeGoal(ServerVersion to, boolean direct) {
-        return new UpgradeGoal(console, request.file(), new Scenario.Upgrade(to, direct));
+    public Goal upgradeGoal(ServerVersion to, ConfigChangeGoal change) {
+        return new UpgradeGoal(console, request.file(), change.upgradeTo(to), change);
     }
 
     /**

@@ -153,8 +153,8 @@ public record RecommendationPresenter(
                     }
 
                     @Override
-                    public PlanResult planSharedSettings(List<ServerName> lost) {
-                        return verifier.verify(input, change.planSharedSettings(lost, topology, forecast));
+                    public PlanResult planPrerequisites(List<ServerName> lost) {
+                        return verifier.verify(input, change.planPrerequisites(lost, topology, forecast));
                     }
                 },
                 unreachableHosts);

@@ -72,7 +72,7 @@ final class StagePlanning implements StageSequence.Planning {
         }
         Optional<PlanResult> cutOff = first instanceof PlanResult.Planned planned
                         && goal.findChangeGoal().isEmpty()
-                ? refuseUnsharedSettings(planned.plan(), input)
+                ? refuseWithoutPrerequisites(planned.plan(), input)
                 : Optional.empty();
         if (cutOff.isPresent()) {
             return Stages.of(cutOff.get());
@@ -94,7 +94,7 @@ final class StagePlanning implements StageSequence.Planning {
     }
 
     /** A failback starts servers with their declared configurations, although it leaves out the change of the others. */
-    private Optional<PlanResult> refuseUnsharedSettings(Plan plan, PlanInput input) {
+    private Optional<PlanResult> refuseWithoutPrerequisites(Plan plan, PlanInput input) {
         if (plan.steps().stream()
                 .map(Step::action)
                 .noneMatch(action -> action.needsEmptyStore()
@@ -106,11 +106,11 @@ final class StagePlanning implements StageSequence.Planning {
                 .filter(server -> input.snapshot().server(server).isEmpty())
                 .toList();
         PlanResult shared = ConfigChangeGoal.withDefaults(console.withoutMessages())
-                .planSharedSettings(absent, observed.topology(), Forecast.of(input));
+                .planPrerequisites(absent, observed.topology(), Forecast.of(input));
         if (shared instanceof PlanResult.Planned) {
             return Optional.of(new PlanResult.Refused(List.of(Refusal.of(Refusal.Reason.PRECONDITION_UNMET, """
-                    The servers that this plan starts could be partitioned: the topology changes settings that all
-                    servers must share, such as the route credentials.
+                    The servers that this plan starts might not work: a part of the edit must come before them, such
+                    as new route credentials.
 
                     Run `stretchc plan TOPOLOGY` without options. It changes the running servers first."""))));
         }

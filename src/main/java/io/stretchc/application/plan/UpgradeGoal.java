@@ -6,23 +6,47 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.simulate.Forecast;
+import java.util.Optional;
 
 /**
- * The goal of upgrading all servers, and nothing else. A direct upgrade has a second stage, which removes its feature flag.
+ * The goal of upgrading all servers, with only that part of the edit without which they could not run the version. A direct upgrade
+ * has a further stage, which removes its feature flag.
  *
  * @param file the topology
  */
-record UpgradeGoal(Console console, String file, Scenario.Upgrade upgrade) implements PlanCreator.Goal {
+record UpgradeGoal(Console console, String file, Scenario.Upgrade upgrade, ConfigChangeGoal change)
+        implements PlanCreator.Goal {
     @Override
     public PlanResult plan(LiveTopology topology, PlanInput input) {
         // Ends the command if the topology has errors on the new version, on which servers would not start.
         LiveTopology.loadFor(upgrade.to(), file, console);
-        return Planner.plan(input, upgrade);
+        return planAfter(topology, Forecast.of(input));
+    }
+
+    @Override
+    public PlanResult planAfter(LiveTopology topology, Forecast forecast) {
+        if (forecast.plans().stream().anyMatch(plan -> plan.scenario() instanceof Scenario.Upgrade)) {
+            return new PlanResult.NothingToDo("An earlier stage upgrades the servers.");
+        }
+        // An edit that cannot be made must not keep the operator from ending a failed upgrade.
+        boolean hasBegun = forecast.input().snapshot().servers().stream()
+                .anyMatch(server -> server.version().equals(upgrade.to()));
+        return !hasBegun
+                        && change.planPrerequisitesOf(upgrade.to(), topology, forecast)
+                                instanceof PlanResult.Planned first
+                ? first
+                : Planner.plan(forecast.input(), upgrade);
+    }
+
+    @Override
+    public Optional<ConfigChangeGoal> findChangeGoal() {
+        return Optional.of(change);
     }
 
     @Override
     public boolean hasStages() {
-        return upgrade.direct();
+        return true;
     }
 
     @Override

@@ -1,35 +1,25 @@
 package io.stretchc.change.baseline;
 
-import io.stretchc.change.diff.ClusterChanges;
+import io.stretchc.change.baseline.ClusterDifferences.Differences;
 import io.stretchc.change.diff.IntermediateStages;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.ServerChange.Effect;
-import io.stretchc.change.diff.StreamsAtRisk;
 import io.stretchc.change.diff.TopologyComparison;
-import io.stretchc.change.diff.TopologyDiff;
-import io.stretchc.change.diff.Warning;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.DisplayedArgument;
-import io.stretchc.cluster.status.membership.MembershipView;
-import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.cluster.status.membership.RunningStandbys;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfNormalizer;
-import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.Tag;
-import io.stretchc.platform.text.Messages;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.ConfigurationChange;
-import io.stretchc.recovery.plan.DroppedSettings;
-import io.stretchc.recovery.plan.KeyChange;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -37,6 +27,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StoreChange;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import io.stretchc.recovery.plan.warning.ServerWarning;
@@ -45,22 +36,22 @@ import io.stretchc.recovery.stages.replace.FormerAccounts;
 import io.stretchc.recovery.stages.replace.planning.ReplacementConfiguration;
 import io.stretchc.recovery.stages.replace.planning.ReplacementPlanner;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the change from what a cluster runs to what its topology declares.
  *
  * <ol>
- *   <li>Find each server's difference, starting from the {@link PreviousConfiguration}.
+ *   <li>Find the {@link ClusterDifferences}.
  *   <li>Refuse changes that would delete streams. For those that servers cannot take one at a time, plan the first of the
  *       {@link IntermediateStages} instead, or refuse them too.
  *   <li>Sort the servers into those that reload, restart, or only reload their routes.
@@ -86,8 +77,8 @@ public final class ChangePlanner {
         ALLOWED,
         /** It is one of them, for the servers alone. */
         SERVERS,
-        /** Only the running servers change, before a failback or an upgrade starts any. */
-        SHARED_SETTINGS
+        /** Only the running servers change, before a failback or another version starts any. */
+        PREREQUISITES
     }
 
     /** Who provides the configuration files of the servers. */
@@ -104,23 +95,16 @@ public final class ChangePlanner {
      * @param notices sentences for the operator that are not part of the plan, in the order in which to print them
      * @param unseen the servers that the plan leaves unchanged without proof that they match the topology
      */
-    public record Result(PlanResult plan, List<String> notices, List<ServerName> unseen) {}
+    public record Result(PlanResult plan, List<String> notices, List<ServerName> unseen) {
+        Optional<Result> ifPlanned() {
+            return plan instanceof PlanResult.Planned ? Optional.of(this) : Optional.empty();
+        }
+    }
 
-    /**
-     * What differs between the running cluster and the topology.
-     *
-     * @param retagged servers that run with other tags than the topology gives them
-     * @param leaving running servers that only the previous topology declares
-     * @param dropped stream settings that only the previous topology declares
-     */
-    private record Differences(
-            List<ServerChange> servers,
-            List<ServerName> retagged,
-            List<Scenario.Former> leaving,
-            List<DroppedSettings> dropped) {}
+    private static final Result NO_PREREQUISITES =
+            new Result(new PlanResult.NothingToDo("No part of the edit must come first."), List.of(), List.of());
 
-    private static final Result NO_SHARED_SETTINGS =
-            new Result(new PlanResult.NothingToDo("No setting changes that servers must share."), List.of(), List.of());
+    private static final Set<Refusal.Reason> LIMITS = Set.of(Refusal.Reason.ACCOUNT_LIMIT, Refusal.Reason.SERVER_LIMIT);
 
     private final TopologyComparison comparison;
     private final Forecast forecast;
@@ -131,7 +115,9 @@ public final class ChangePlanner {
     private final InstalledState installed;
     private final List<ServerName> standIns;
     private final IntermediateServers intermediate;
+    private final ClusterDifferences running;
     private final List<String> notices = new ArrayList<>();
+    private @Nullable ServerVersion requestedVersion;
 
     /**
      * Creates a planner.
@@ -168,6 +154,8 @@ public final class ChangePlanner {
         this.snapshot = forecast.withObservedTags(withoutCutOffMembers(input.snapshot()));
         this.target = RunningStandbys.withStandInsAsServers(target, snapshot);
         standIns = ServerModel.names(RunningStandbys.findStandIns(this.target.backbone(), snapshot));
+        running =
+                new ClusterDifferences(comparison, input, snapshot, this.target, hosting, installed, standIns, notices);
     }
 
     /**
@@ -184,18 +172,61 @@ public final class ChangePlanner {
     public Result planNextStage(
             PreviousConfiguration previous, ChangeScope scope, Restarts restarts, List<ServerName> lost) {
         boolean isPlain = scope.isWholeCluster() && restarts == Restarts.AS_NEEDED;
-        return plan(previous, scope, restarts, lost, isPlain ? Staging.ALLOWED : Staging.NONE);
+        Result result = plan(previous, scope, restarts, lost, isPlain ? Staging.ALLOWED : Staging.NONE);
+        boolean exceedsLimit = result.plan() instanceof PlanResult.Refused refused
+                && refused.reasons().stream().map(Refusal::reason).anyMatch(LIMITS::contains);
+        return isPlain && exceedsLimit ? planStreamsFirst(previous, lost).orElse(result) : result;
     }
 
     /**
-     * Plans the next stage of a change that must precede a failback and an upgrade, since these start servers with the declared
-     * configurations. It has nothing to do if neither is due, or if such a server would work with the others and with its store.
+     * Plans the next stage of a change that must precede a failback and another version, since these start servers with the declared
+     * configurations, or keep the installed ones. It has nothing to do if neither is due, or if such a server would work with the
+     * others and with its store.
      */
-    public Result planSharedSettings(PreviousConfiguration previous, List<ServerName> removed) {
+    public Result planPrerequisites(PreviousConfiguration previous, List<ServerName> removed) {
         List<ServerName> lost = List.copyOf(new TreeSet<>(Lists.concat(removed, findLostServers(previous))));
-        return lost.isEmpty() && ClusterDiagnosis.findPendingUpgrade(input).isEmpty()
-                ? NO_SHARED_SETTINGS
-                : plan(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, lost, Staging.SHARED_SETTINGS);
+        if (lost.isEmpty() && findNextVersion().isEmpty()) {
+            return NO_PREREQUISITES;
+        }
+        Result ofServers = plan(previous, ChangeScope.of(List.of()), Restarts.AS_NEEDED, lost, Staging.PREREQUISITES);
+        return ofServers.equals(NO_PREREQUISITES) && findNextVersion().isPresent()
+                ? planStreamsFirst(previous, lost).orElse(ofServers)
+                : ofServers;
+    }
+
+    /** Plans the same for a version that the topology need not declare. */
+    public Result planPrerequisitesOf(ServerVersion version, PreviousConfiguration previous) {
+        requestedVersion = version;
+        return planPrerequisites(previous, List.of());
+    }
+
+    private Optional<ServerVersion> findNextVersion() {
+        return Optional.ofNullable(requestedVersion).or(() -> ClusterDiagnosis.findPendingUpgrade(input));
+    }
+
+    private Prerequisites findPrerequisites() {
+        return new Prerequisites(
+                target, snapshot, findNextVersion().or(snapshot::oldestVersion).orElseThrow());
+    }
+
+    /** Plans the edits of the streams that restarted servers would not load; empty if the topology has none. */
+    private Optional<Result> planStreamsFirst(PreviousConfiguration previous, List<ServerName> lost) {
+        List<StreamId> streams = findPrerequisites().findStreams();
+        return streams.isEmpty()
+                ? Optional.empty()
+                : planPart(previous, ChangeScope.ofStreams(streams), lost).ifPlanned();
+    }
+
+    /** Plans a stage with the declared settings of some servers or streams, whatever version runs. */
+    private Result planPart(PreviousConfiguration previous, ChangeScope scope, List<ServerName> lost) {
+        return new ChangePlanner(
+                        comparison,
+                        forecast.with(input.endingIntermediates()),
+                        target,
+                        hosting,
+                        installed,
+                        intermediate)
+                .planChange(previous, scope, Restarts.AS_NEEDED, lost);
     }
 
     private Result plan(
@@ -206,17 +237,17 @@ public final class ChangePlanner {
             Staging staging) {
         List<ServerName> removed = Lists.without(lost, standIns);
         var baseline = new ServerBaseline(comparison, snapshot, target);
-        ResolvedTopology previousTopology = topologyOf(previous);
+        ResolvedTopology previousTopology = ClusterDifferences.topologyOf(previous);
         if (previousTopology != null) {
-            noteManualChanges(previousTopology);
+            running.noteManualChanges(previousTopology);
         }
         List<ServerName> mustNotJoin = Lists.concat(
-                scope.filter(Lists.without(findRemovedServers(previous), lost)),
+                scope.filter(Lists.without(running.findRemovedServers(previous), lost)),
                 removed.stream().filter(scope.targetedServers()::contains).toList());
         if (!mustNotJoin.isEmpty()) {
-            return resultOf(new PlanResult.Refused(List.of(refuseRemovedServers(mustNotJoin))));
+            return resultOf(new PlanResult.Refused(List.of(ClusterDifferences.refuseRemovedServers(mustNotJoin))));
         }
-        Differences differences = findDifferences(previous, scope, baseline, removed);
+        Differences differences = running.findDifferences(previous, scope, baseline, removed);
         notices.addAll(baseline.notices());
 
         List<ServerChange> edited = previous instanceof PreviousConfiguration.Unknown
@@ -231,7 +262,7 @@ public final class ChangePlanner {
         List<ServerChange> changes = allChanges.stream()
                 .filter(change -> scope.includes(change.name()))
                 .map(change ->
-                        staging == Staging.SHARED_SETTINGS || input.source().isAmongIntermediates()
+                        staging == Staging.PREREQUISITES || input.source().isAmongIntermediates()
                                 ? change.withoutVersion()
                                 : change)
                 .map(reloads::restartIfNeeded)
@@ -245,19 +276,30 @@ public final class ChangePlanner {
         var stages = new IntermediateStages(
                 comparison, target, previousTopology, server -> findLoaded(server, previous), removed);
         List<ServerName> refilled = comparison.findRefilledServers(changes, target);
-        if (staging == Staging.SHARED_SETTINGS) {
+        if (staging == Staging.PREREQUISITES) {
             if (!stages.wouldCutOffAStartedServer(changes)
                     && refilled.isEmpty()
+                    && !findPrerequisites().include(changes)
                     && intermediate.configurations().isEmpty()) {
-                return NO_SHARED_SETTINGS;
+                return NO_PREREQUISITES;
             }
-            notices.add(
-                    "The running servers change first, because no other can start with its new configuration before that.");
+            notices.add("The running servers change first, because a server that starts would not work before that.");
+        }
+        Optional<Result> withoutArbiters = staging == Staging.ALLOWED || staging == Staging.PREREQUISITES
+                ? planRemovalOfArbiters(
+                        previous, lost, () -> staging == Staging.PREREQUISITES || needsStages(stages, changes))
+                : Optional.empty();
+        if (withoutArbiters.isPresent()) {
+            return withoutArbiters.get();
         }
         IntermediateStages.Result way = findObstacleToStages(staging, lost)
                 .map(cause -> stages.refuse(changes, cause))
                 .orElseGet(() -> stages.derive(changes));
-        List<Refusal> refusals = findRefusals(changes, way.obstacles(), staging);
+        List<Refusal> refusals = new ChangeRefusals(comparison, snapshot, target)
+                .find(
+                        changes,
+                        way.obstacles(),
+                        staging == Staging.NONE ? Optional.empty() : Optional.of(findFormerAccounts()));
         if (!refusals.isEmpty()) {
             return resultOf(new PlanResult.Refused(refusals));
         }
@@ -265,20 +307,12 @@ public final class ChangePlanner {
             return planIntermediate(
                     way.stages().get(0).keeping(findFormerAccounts().findKept()), previous, lost, staging);
         }
-        if (staging == Staging.SHARED_SETTINGS) {
-            return new ChangePlanner(
-                            comparison,
-                            forecast.with(input.endingIntermediates()),
-                            target,
-                            hosting,
-                            installed,
-                            intermediate)
-                    .planChange(
-                            previous,
-                            ChangeScope.of(filterRunning(
-                                    ServerModel.names(target.backbone().servers()))),
-                            restarts,
-                            lost);
+        if (staging == Staging.PREREQUISITES) {
+            return planPart(
+                    previous,
+                    ChangeScope.of(
+                            filterRunning(ServerModel.names(target.backbone().servers()))),
+                    lost);
         }
         Optional<Result> aroundReplacements =
                 staging == Staging.ALLOWED ? planServersAroundReplacements(previous, changes, lost) : Optional.empty();
@@ -287,7 +321,7 @@ public final class ChangePlanner {
         }
         Scenario.Converge scenario = buildScenario(changes, differences, scope, restarts)
                 .withLostServers(lost)
-                .with(refilled.isEmpty() ? null : KeyChange.of(refilled, snapshot));
+                .with(refilled.isEmpty() ? null : StoreChange.of(refilled, snapshot));
         List<ObservedConfiguration> observed = hosting == Hosting.LOCAL
                 ? List.of()
                 : baseline.observedConfigurations(Lists.without(scenario.reconfigured(), forecast.configuredServers()));
@@ -325,6 +359,26 @@ public final class ChangePlanner {
         return resultOf(result);
     }
 
+    private boolean needsStages(IntermediateStages stages, List<ServerChange> changes) {
+        return !stages.derive(changes).stages().isEmpty()
+                || new ReplacementConfiguration(target, input.snapshot()).areIntermediate();
+    }
+
+    /** No stage configures an arbiter, so those that are left from a drain leave first. */
+    private Optional<Result> planRemovalOfArbiters(
+            PreviousConfiguration previous, List<ServerName> lost, BooleanSupplier isNeeded) {
+        List<ServerName> arbiters = findRunningArbiters();
+        return arbiters.isEmpty() || !isNeeded.getAsBoolean()
+                ? Optional.empty()
+                : planChange(previous, ChangeScope.of(arbiters), Restarts.AS_NEEDED, lost)
+                        .ifPlanned();
+    }
+
+    private List<ServerName> findRunningArbiters() {
+        return ServerModel.names(RunningStandbys.find(
+                Role.ARBITER, RunningStandbys.addTo(target, snapshot).backbone(), snapshot));
+    }
+
     private boolean endsIntermediates() {
         return input.source().intermediate() == null
                 && forecast.plans().stream().anyMatch(Plan::hasIntermediateConfiguration);
@@ -336,17 +390,16 @@ public final class ChangePlanner {
             return Optional.of("only plain `plan` has them");
         }
         List<ServerName> declared =
-                Lists.without(ServerModel.names(target.backbone().servers()), lost);
-        List<ServerName> running =
+                Lists.without(ServerModel.names(target.backbone().servers()), Lists.without(lost, standIns));
+        List<ServerName> up =
                 snapshot.ownClusterServers().stream().map(ServerState::name).toList();
-        boolean isComplete = standIns.isEmpty()
-                && forecast.configuredServers().stream().allMatch(intermediate::contains)
-                && new TreeSet<>(declared).equals(new TreeSet<>(running));
+        boolean isComplete = forecast.configuredServers().stream().allMatch(intermediate::contains)
+                && new TreeSet<>(declared).equals(new TreeSet<>(up));
         if (!isComplete) {
             return Optional.of("other servers run than the declared ones");
         }
         return ClusterDiagnosis.findPendingUpgrade(input)
-                .filter(version -> staging != Staging.SHARED_SETTINGS)
+                .filter(version -> staging != Staging.PREREQUISITES)
                 .map(version -> "the nats-server version changes too");
     }
 
@@ -394,7 +447,15 @@ public final class ChangePlanner {
         if (!replacements.areDue() && !intermediate.awaitReplacements()) {
             return Optional.empty();
         }
-        var all = new TreeSet<>(Lists.concat(ServerModel.names(target.backbone().servers()), undeclaredServers()));
+        if (replacements.areIntermediate() && !findRunningArbiters().isEmpty()) {
+            return Optional.of(resultOf(new PlanResult.Refused(
+                    List.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                    Streams cannot be replaced now: clients would reach their incomplete copies through %s, which the meta
+                    group needs while servers are down.
+                    Keep the previous settings of these streams in the topology until those servers are back.""", findRunningArbiters())))));
+        }
+        var all = new TreeSet<>(
+                Lists.concat(ServerModel.names(target.backbone().servers()), running.undeclaredServers()));
         List<ServerName> servers = Lists.without(List.copyOf(all), Lists.without(lost, standIns));
         List<ServerName> changing = changes.stream()
                 .filter(change -> change.effect() != Effect.NONE)
@@ -458,7 +519,7 @@ public final class ChangePlanner {
         return (forecast.configuredServers().contains(change.name()) && !intermediate.contains(change.name()))
                 || (changesOnlyTags
                         && !forecast.plans().isEmpty()
-                        && !retaggedServers().contains(change.name()));
+                        && !running.retaggedServers().contains(change.name()));
     }
 
     /** Returns a phrase for each difference from the topology that these plans leave as it is. */
@@ -468,17 +529,17 @@ public final class ChangePlanner {
             return unplanned.describe(List.of(), List.of(), /* isDisplaced= */ false);
         }
         var away = new ArrayList<>(findLostServers(previous));
-        away.addAll(findUnreachableServers(topologyOf(previous), target, snapshot));
+        away.addAll(findUnreachableServers(ClusterDifferences.topologyOf(previous), target, snapshot));
         if (unplanned.bringServersBack()) {
-            away.addAll(absentServers(target)); // They may return under other names.
+            away.addAll(running.absentServers(target)); // They may return under other names.
         }
         var everything = new ChangeScope(List.of(), snapshot, target);
-        List<ServerChange> servers =
-                findDifferences(previous, everything, new ServerBaseline(comparison, snapshot, target), away)
-                        .servers()
-                        .stream()
-                        .filter(change -> !away.contains(change.name()))
-                        .toList();
+        List<ServerChange> servers = running
+                .findDifferences(previous, everything, new ServerBaseline(comparison, snapshot, target), away)
+                .servers()
+                .stream()
+                .filter(change -> !away.contains(change.name()))
+                .toList();
         boolean isDisplaced =
                 !away.isEmpty() || !snapshot.drainedServers(target.backbone()).isEmpty();
         return unplanned.describe(servers, TopologyComparison.streams(snapshot, target), isDisplaced);
@@ -493,10 +554,11 @@ public final class ChangePlanner {
         if (previous != null) {
             return resultOf(Planner.plan(
                     input,
-                    new Scenario.Purge(findLeavingServers(asItRuns(previous).backbone()))));
+                    new Scenario.Purge(running.findLeavingServers(
+                            running.asItRuns(previous).backbone()))));
         }
         // A purge does not stop a running peer.
-        noteManualStops(undeclaredServers().stream()
+        running.noteManualStops(running.undeclaredServers().stream()
                 .filter(server -> !snapshot.meta().mayHaveMember(server))
                 .toList());
         return resultOf(Planner.plan(input, new Scenario.Purge(installed.undeclared())));
@@ -555,227 +617,9 @@ public final class ChangePlanner {
         return new Result(plan, List.copyOf(notices), List.of());
     }
 
-    private static @Nullable ResolvedTopology topologyOf(PreviousConfiguration previous) {
-        if (previous instanceof PreviousConfiguration.ClaimedTopology claimed) {
-            return claimed.topology();
-        }
-        return previous instanceof PreviousConfiguration.AppliedTopology applied ? applied.topology() : null;
-    }
-
-    private ResolvedTopology asItRuns(ResolvedTopology topology) {
-        return RunningStandbys.withStandInsAsServers(
-                ReplacementResolver.of(topology, snapshot).topology(), snapshot);
-    }
-
-    /** Names the parts of the change that no plan makes: servers of leaf clusters, and new files with secrets. */
-    private void noteManualChanges(ResolvedTopology previous) {
-        List<ServerName> leafServers = comparison.changedLeafServers(previous, target);
-        if (!leafServers.isEmpty()) {
-            notices.add(Messages.format("""
-                Leaf cluster servers are not in this plan: %s. Deploy their new configurations manually, one at
-                a time. `stretchc diff` shows which of them need a restart.""", leafServers));
-        }
-        Warning.ofNewSecretFiles(previous.backbone(), target.backbone())
-                .map(Warning::text)
-                .ifPresent(notices::add);
-    }
-
-    /**
-     * Returns the servers that the cluster has failed over from. With the previous topology, those are known; without
-     * it, the routes of the running servers are the evidence.
-     */
+    /** Returns the servers that the cluster has failed over from. */
     public List<ServerName> findLostServers(PreviousConfiguration previous) {
-        var lost = new TreeSet<>(standIns);
-        lost.addAll(
-                topologyOf(previous) == null
-                        ? ClusterDiagnosis.findServersEvidentlyRemoved(input)
-                        : findRemovedServers(previous));
-        return List.copyOf(lost);
-    }
-
-    /** An absent server that both topologies declare is not new. Starting it as a new server would empty its store. */
-    private List<ServerName> findRemovedServers(PreviousConfiguration previous) {
-        ResolvedTopology topology = topologyOf(previous);
-        List<ServerName> absentBefore = topology == null ? List.of() : absentServers(asItRuns(topology));
-        return absentServers(target).stream().filter(absentBefore::contains).toList();
-    }
-
-    private static Refusal refuseRemovedServers(List<ServerName> removed) {
-        String site = DisplayedArgument.quote(FailureScope.encode(removed).text());
-
-        return Refusal.of(Refusal.Reason.UNFINISHED, """
-                %s [was|were] removed from the meta group, probably by a failover. The old stores may have
-                messages that no other server has, so do not start these servers manually.
-
-                To rebuild them, run `stretchc plan --rebuild %s TOPOLOGY`. If they are no longer needed,
-                remove them from the topology.""", removed, site);
-    }
-
-    private Differences findDifferences(
-            PreviousConfiguration previous, ChangeScope scope, ServerBaseline baseline, List<ServerName> removed) {
-        if (previous instanceof PreviousConfiguration.ConfigurationFiles files) {
-            TopologyDiff diff = comparison.of(files.files(), target);
-            notices.addAll(diff.configurationProblems());
-            return new Differences(
-                    baseline.changesFromFiles(files, withReportsOfStandIns(diff.servers())),
-                    retaggedServers(),
-                    List.of(),
-                    List.of());
-        }
-        if (previous instanceof PreviousConfiguration.ClaimedTopology claimed) {
-            ResolvedTopology running = asItRuns(claimed.topology());
-            return differencesFrom(
-                    claimed.topology(), baseline.changesFromTopology(claimed.name(), running, claimed.revisions()));
-        }
-        if (previous instanceof PreviousConfiguration.AppliedTopology applied) {
-            return differencesFrom(applied.topology(), changesFromApplied(applied));
-        }
-        List<ServerName> absent = Lists.without(absentServers(target), removed);
-        if (!absent.isEmpty()) {
-            notices.add(Messages.format("""
-                %s will be added as [a new server with an empty store|new servers with empty stores]. If a
-                failover removed [it|them], do not apply this plan: use `stretchc plan --rebuild SITE` instead.""", absent));
-        }
-        noteManualStops(scope.filter(undeclaredServers()));
-        List<ServerChange> reported = comparison.servers(snapshot, target);
-        if (installed.files().isEmpty()) {
-            return new Differences(reported, List.of(), List.of(), List.of());
-        }
-        return new Differences(
-                baseline.changesFromHosts(installed.files(), installed.compareFiles(comparison, target), reported),
-                retaggedServers(),
-                installed.undeclared(),
-                List.of());
-    }
-
-    /** Each server gets the largest change that any of the topologies it may run needs. */
-    private List<ServerChange> changesFromApplied(PreviousConfiguration.AppliedTopology applied) {
-        var changes = new LinkedHashMap<ServerName, ServerChange>();
-        comparison.servers(asItRuns(applied.topology()), target).forEach(change -> changes.put(change.name(), change));
-        applied.begun().stream()
-                .flatMap(begun -> comparison.servers(asItRuns(begun), target).stream())
-                .filter(change -> change.effect() == Effect.RELOAD || change.effect() == Effect.RESTART)
-                .forEach(change -> changes.computeIfPresent(
-                        change.name(),
-                        (name, known) -> known.effect().compareTo(change.effect()) < 0 ? change : known));
-        return List.copyOf(changes.values());
-    }
-
-    /** The files of a cluster have no configuration of a stand-in, so its own report counts. */
-    private List<ServerChange> withReportsOfStandIns(List<ServerChange> changes) {
-        if (standIns.isEmpty()) {
-            return changes;
-        }
-        return Stream.concat(
-                        changes.stream().filter(change -> !standIns.contains(change.name())),
-                        comparison.servers(snapshot, target).stream()
-                                .filter(change -> standIns.contains(change.name())))
-                .toList();
-    }
-
-    private Differences differencesFrom(ResolvedTopology previous, List<ServerChange> changes) {
-        return new Differences(
-                changes,
-                retaggedServers(),
-                findLeavingServers(asItRuns(previous).backbone()),
-                DroppedSettings.between(previous, target));
-    }
-
-    /** Returns the declared servers that neither run nor are peers of the meta group. */
-    private List<ServerName> absentServers(ResolvedTopology topology) {
-        return ServerModel.names(topology.backbone().voters()).stream()
-                .filter(name ->
-                        snapshot.server(name).isEmpty() && !snapshot.meta().mayHaveMember(name))
-                .toList();
-    }
-
-    private List<ServerName> undeclaredServers() {
-        return snapshot.ownClusterServers().stream()
-                .map(ServerState::name)
-                .filter(name ->
-                        target.backbone().all().noneMatch(model -> model.name().equals(name)))
-                .toList();
-    }
-
-    /** Returns the servers that run with other tags than the topology gives them, such as drained ones. */
-    private List<ServerName> retaggedServers() {
-        return target.backbone().servers().stream()
-                .filter(model -> input.snapshot()
-                        .server(model.name())
-                        .filter(server -> !server.isGreetingOnly() && !Tag.areEquivalent(server.tags(), model.tags()))
-                        .isPresent())
-                .map(ServerModel::name)
-                .toList();
-    }
-
-    /** Lifecycle commands cannot stop a server whose host no topology names. */
-    private void noteManualStops(List<ServerName> leaving) {
-        if (!leaving.isEmpty() && target.source().lifecycle().kind() == Lifecycle.Kind.COMMAND) {
-            notices.add(Messages.format("""
-                Stopping %s will be a manual step, because the topology no longer has [its host|their hosts]. To
-                automate it, pass the previous topology with `--from OLD`.""", leaving));
-        }
-    }
-
-    /** Describes the running servers that only the previous topology declares, so that a driver can stop them. */
-    private List<Scenario.Former> findLeavingServers(ClusterModel previous) {
-        if (hosting == Hosting.LOCAL) {
-            return List.of();
-        }
-        var membership = new MembershipView(previous, snapshot);
-        return membership.responding().stream()
-                .filter(server ->
-                        target.backbone().all().noneMatch(model -> model.name().equals(server.name())))
-                .flatMap(server -> membership.declarationOf(server).stream())
-                .filter(model -> model.site() != null)
-                .map(model -> new Scenario.Former(
-                        model.name(),
-                        model.role(),
-                        Objects.requireNonNull(model.site()),
-                        model.host(),
-                        model.storeDir(),
-                        comparison
-                                .compiler()
-                                .servers(previous, model::equals)
-                                .get(0)
-                                .text()))
-                .toList();
-    }
-
-    private List<Refusal> findRefusals(List<ServerChange> changes, List<Warning> ofRoutes, Staging staging) {
-        List<Warning> reassigned = ClusterChanges.findReassignedServers(snapshot, target);
-        if (!reassigned.isEmpty()) {
-            return reassigned.stream()
-                    .map(warning -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, warning.text(), ""))
-                    .toList();
-        }
-        List<String> emptied = List.of();
-        if (staging != Staging.NONE) {
-            FormerAccounts former = findFormerAccounts();
-            if (!former.findRefusals().isEmpty()) {
-                return former.findRefusals();
-            }
-            emptied = former.findRetired();
-        }
-        List<StreamsAtRisk> risks = StreamsAtRisk.of(comparison.effectsOn(target), snapshot, target, changes, emptied);
-        if (!risks.isEmpty()) {
-            return risks.stream()
-                    .map(risk -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, risk.sentence(), risk.remedy()))
-                    .toList();
-        }
-        var obstacles = new ArrayList<>(
-                Stream.concat(ofRoutes.stream(), comparison.findEncryptionObstacles(changes, target).stream())
-                        .map(Warning::text)
-                        .toList());
-        for (ServerChange change : changes) {
-            change.sharesAddressWith()
-                    .filter(former -> snapshot.server(former).isPresent())
-                    .flatMap(former -> change.describeAddressConflict())
-                    .ifPresent(obstacles::add);
-        }
-        return obstacles.stream()
-                .map(obstacle -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, obstacle, ""))
-                .toList();
+        return running.findLostServers(previous);
     }
 
     private FormerAccounts findFormerAccounts() {
@@ -825,7 +669,7 @@ public final class ChangePlanner {
             List<ServerChange> changes, List<ObservedConfiguration> observed, @Nullable ResolvedTopology previous) {
         var found = new ArrayList<>(ConfigurationChanges.ofServers(changes, observed));
         if (previous != null && changes.stream().anyMatch(ServerChange::accountsChange)) {
-            found.addAll(ConfigurationChanges.ofAccounts(comparison.accounts(asItRuns(previous), target)));
+            found.addAll(ConfigurationChanges.ofAccounts(comparison.accounts(running.asItRuns(previous), target)));
         }
         return ConfigurationChanges.withUnknownEffects(found, changes, comparison.effectsOn(target));
     }

@@ -36,6 +36,13 @@ public final class ChangeScope {
         return scope;
     }
 
+    /** Returns the scope with these streams; the whole cluster without any. */
+    static ChangeScope ofStreams(List<StreamId> streams) {
+        var scope = new ChangeScope();
+        scope.streams.addAll(streams);
+        return scope;
+    }
+
     private void add(String target, ClusterSnapshot snapshot, ResolvedTopology topology) {
         var named = new ArrayList<>(topology.backbone().resolveServerOrSite(target));
         snapshot.servers().stream()

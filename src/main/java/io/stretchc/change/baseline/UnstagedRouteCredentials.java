@@ -16,6 +16,7 @@ import io.stretchc.recovery.plan.Refusal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Refuses a change that may give servers other route credentials outside their stages, which would partition them. Servers do
@@ -80,20 +81,17 @@ public final class UnstagedRouteCredentials {
                 Pass the topology that the servers run: `stretchc plan --from OLD TOPOLOGY`.""", unknown));
     }
 
-    /** Refuses if servers have the compiled files, but another value of some variable. */
-    public Optional<Refusal> refuseOtherValues() {
+    /** Refuses if servers have the files of this or the previous topology, but another value of some variable. */
+    public Optional<Refusal> refuseOtherValues(PreviousConfiguration previous) {
         List<ServerName> unread = findUnreadServers();
-        Map<ServerName, LiveMatch> matches = unread.isEmpty() ? Map.of() : LiveMatch.of(comparison, snapshot, target);
-        if (matches.isEmpty()) {
+        if (unread.isEmpty()) {
             return Optional.empty();
         }
-        String accounts = comparison.compiler().accounts(target.backbone()).text();
-        Map<ServerName, String> texts = comparison.compiler().texts(target.backbone());
-        List<ServerName> different = unread.stream()
-                .filter(name -> matches.containsKey(name) && matches.get(name).differsOnlyByDigest())
-                .filter(name -> snapshot.loadedFilesOf(name)
-                        .identify(Fingerprints.inTexts(texts.getOrDefault(name, ""), accounts)))
-                .toList();
+        var different = new TreeSet<>(selectWithOtherValues(unread, target));
+        if (previous instanceof PreviousConfiguration.ClaimedTopology claimed
+                && findVariable(asItRuns(claimed)).equals(findVariable())) {
+            different.addAll(selectWithOtherValues(unread, asItRuns(claimed)));
+        }
         if (different.size() < 2) {
             return Optional.empty();
         }
@@ -110,8 +108,28 @@ public final class UnstagedRouteCredentials {
                 UnseenSettings.COPIES_VARIABLE));
     }
 
+    private List<ServerName> selectWithOtherValues(List<ServerName> servers, ResolvedTopology topology) {
+        Map<ServerName, LiveMatch> matches = LiveMatch.of(comparison, snapshot, topology);
+        String accounts = comparison.compiler().accounts(topology.backbone()).text();
+        Map<ServerName, String> texts = comparison.compiler().texts(topology.backbone());
+        return servers.stream()
+                .filter(name -> matches.containsKey(name) && matches.get(name).differsOnlyByDigest())
+                .filter(name -> snapshot.loadedFilesOf(name)
+                        .identify(Fingerprints.inTexts(texts.getOrDefault(name, ""), accounts)))
+                .toList();
+    }
+
+    private ResolvedTopology asItRuns(PreviousConfiguration.ClaimedTopology claimed) {
+        return RunningStandbys.withStandInsAsServers(
+                ReplacementResolver.of(claimed.topology(), snapshot).topology(), snapshot);
+    }
+
     private Optional<String> findVariable() {
-        return target.backbone().servers().stream()
+        return findVariable(target);
+    }
+
+    private static Optional<String> findVariable(ResolvedTopology topology) {
+        return topology.backbone().servers().stream()
                 .flatMap(server -> RouteAuthorization.findPasswordVariable(server).stream())
                 .findFirst();
     }
@@ -130,9 +148,7 @@ public final class UnstagedRouteCredentials {
     private List<ServerName> selectUnexplained(List<ServerName> servers, PreviousConfiguration previous) {
         var baseline = new ServerBaseline(comparison, snapshot, target);
         if (previous instanceof PreviousConfiguration.ClaimedTopology claimed) {
-            ResolvedTopology running = RunningStandbys.withStandInsAsServers(
-                    ReplacementResolver.of(claimed.topology(), snapshot).topology(), snapshot);
-            var unused = baseline.changesFromTopology(claimed.name(), running, claimed.revisions());
+            var unused = baseline.changesFromTopology(claimed.name(), asItRuns(claimed), claimed.revisions());
         } else if (previous instanceof PreviousConfiguration.ConfigurationFiles files) {
             var unused = baseline.changesFromFiles(
                     files, comparison.of(files.files(), target).servers());

@@ -62,7 +62,7 @@ final class ChangeWarnings {
                         collector.warnings.addAll(EncryptionChanges.findObstacles(effects, after, cluster, servers)));
         List<ServerName> refilled = comparison.findRefilledServers(servers, after);
         if (!refilled.isEmpty() && collector.warnings.isEmpty()) {
-            collector.add(new SettingWarning.EncryptionKeyChanged(refilled));
+            collector.add(new SettingWarning.StoresReplaced(refilled));
         }
         StreamsAtRisk.of(
                         effects,

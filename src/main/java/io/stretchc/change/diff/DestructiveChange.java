@@ -94,8 +94,8 @@ public enum DestructiveChange {
             """
             JetStream is disabled there. The replicas stay on disk, but no stream can use them.""",
             """
-            Apply two separate changes: remove the servers from the topology, which moves their replicas. Then move
-            their store directories away, and add them again without JetStream."""),
+            Give each of these servers a new name, and its own ports and `store_dir`, in the same change. The plan then moves
+            the replicas away, and removes the old servers."""),
 
     /** A server gets another store directory. */
     STORE_DIR(
@@ -108,9 +108,8 @@ public enum DestructiveChange {
             This includes streams that the topology does not declare. They come back empty and accept writes, so
             clients see no error. Replicated streams catch up from their peers.""",
             """
-            To keep the messages of a single-replica stream, scale it to three replicas in a separate, earlier change.
-            Alternatively, change one server at a time manually:
-            stop it, move the directory, and start it with its compiled configuration."""),
+            A plan copies the streams into new directories only in a cluster of three or more servers. Here, change one
+            server at a time manually: stop it, move the directory, and start it with its compiled configuration."""),
 
     /** The storage limit of a server falls below its usage. */
     LIMIT(

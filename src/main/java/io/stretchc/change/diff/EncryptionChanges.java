@@ -8,18 +8,15 @@ import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Finds the servers that could not decrypt their stores after a change, and what keeps a plan from refilling them. */
 final class EncryptionChanges {
@@ -29,8 +26,6 @@ final class EncryptionChanges {
     private static final String ROTATED_KEY = KEY + "[with_prev_key]";
     private static final String TPM = "jetstream.tpm";
     private static final String KEY_UNVERIFIED = "jetstream.encryption_unverified";
-
-    private static final int MIN_SERVERS = 3;
 
     private EncryptionChanges() {}
 
@@ -108,11 +103,7 @@ final class EncryptionChanges {
             return Optional.of(
                     "No plan restarts the servers of a leaf cluster. Back up its streams, and restore them on empty stores.");
         }
-        Map<String, Long> voters =
-                cluster.voters().stream().collect(Collectors.groupingBy(ServerModel::cluster, Collectors.counting()));
-        if (cluster.voters().stream()
-                .anyMatch(server ->
-                        refilled.contains(server.name()) && voters.getOrDefault(server.cluster(), 0L) < MIN_SERVERS)) {
+        if (!refilled.stream().allMatch(server -> LostStores.hasEnoughPeers(server, cluster))) {
             return Optional.of(
                     "A server must restart empty while two others of its cluster have its streams. Add servers, or back up the streams and restore them on empty stores.");
         }

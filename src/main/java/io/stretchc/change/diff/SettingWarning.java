@@ -45,8 +45,8 @@ public sealed interface SettingWarning extends Warning {
         }
     }
 
-    /** Servers get another encryption key, or none. */
-    record EncryptionKeyChanged(List<ServerName> servers) implements SettingWarning {
+    /** Servers get another encryption key or another directory. */
+    record StoresReplaced(List<ServerName> servers) implements SettingWarning {
         @Override
         public Kind kind() {
             return Kind.STREAMS;
@@ -55,7 +55,7 @@ public sealed interface SettingWarning extends Warning {
         @Override
         public String text() {
             return Messages.format("""
-                    All streams on %s will be copied again, because the JetStream encryption key changes. The plan
+                    All streams on %s will be copied again, because the encryption key or `store_dir` changes. The plan
                     restarts one server at a time with an empty store, and needs `--approve`. Streams and durable consumers
                     with fewer than three replicas get three meanwhile.""", Messages.quoteAfterNoun("server", servers));
         }

@@ -17,6 +17,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -203,9 +204,12 @@ final class StagedChanges {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Only one end of a route can open it meanwhile, so each must list the other. None lists a server that joins or leaves. */
+    /** Only one end of a route can open it meanwhile, so each must list the other. None lists a stand-in, or a server that joins or leaves. */
     private boolean switchesRouteAuthorizationWithSeeds() {
-        boolean hasSeeds = cluster.routes().size() < cluster.servers().size();
+        boolean hasSeeds = !cluster.routes()
+                .containsAll(cluster.servers().stream()
+                        .map(ServerModel::routeAddress)
+                        .toList());
         boolean listsAll = cluster.memberClusters().stream().anyMatch(member -> member.intermediateVariable() != null);
         boolean switches = changesOf(AUTHORIZATION)
                 .anyMatch(change -> effects.is(STAGED, "cluster.authorization[with_seeds]", change.how()));
@@ -229,8 +233,14 @@ final class StagedChanges {
                         moved.stream(), absent.flatMap(name -> cluster.server(name).stream()))
                 .map(ServerModel::routeAddress)
                 .collect(Collectors.toSet());
+        Set<HostPort> listening = Stream.concat(
+                        findFormerAddresses().values().stream(),
+                        cluster.servers().stream().map(ServerModel::routeAddress))
+                .filter(address -> !newAddresses.contains(address))
+                .collect(Collectors.toSet());
         List<ServerName> isolated = moved.stream()
-                .filter(server -> cluster.servers().size() > 1 && newAddresses.containsAll(cluster.routesOf(server)))
+                .filter(server ->
+                        cluster.servers().size() > 1 && Collections.disjoint(listening, cluster.routesOf(server)))
                 .map(ServerModel::name)
                 .toList();
         return isolated.isEmpty() ? Optional.empty() : Optional.of(new RouteWarning.RouteAddressesChanged(isolated));

@@ -153,6 +153,8 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
             List<ServerName> affected = servers.stream()
                     .filter(change::appliesTo)
                     .filter(server -> change != DestructiveChange.GATEWAY || !connectsOnlyOwnClusters(server, after))
+                    .filter(server ->
+                            change != DestructiveChange.STORE_DIR || !LostStores.isMoved(server, after.backbone()))
                     .map(ServerChange::name)
                     .filter(s -> isAffected.test(s, change.affectedServers))
                     .toList();

@@ -161,9 +161,9 @@ public record TopologyComparison(
         return EncryptionChanges.findObstacles(effectsOn(after), after, after.backbone(), servers);
     }
 
-    /** Returns the servers of the backbone that must restart empty, because they lose their encryption key. */
+    /** Returns the servers of the backbone that must restart empty, because they lose their encryption key or their directory. */
     public List<ServerName> findRefilledServers(List<ServerChange> servers, ResolvedTopology after) {
-        return EncryptionChanges.findRefilled(effectsOn(after), after.backbone(), servers);
+        return LostStores.findRefilled(effectsOn(after), after.backbone(), servers);
     }
 
     /** Compares the observed servers of the backbone with a topology. */

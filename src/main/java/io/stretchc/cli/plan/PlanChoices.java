@@ -164,7 +164,7 @@ final class PlanChoices {
             return creator.createPlan(PlanCreator.drainGoal(toDrain));
         }
         if (upgradeVersion != null) {
-            return creator.createPlan(creator.upgradeGoal(upgradeVersion, direct));
+            return creator.createPlan(creator.upgradeGoal(upgradeVersion, change));
         }
         if (lost.isEmpty() && selectsChanges()) {
             return creator.createPlan(change);
@@ -224,7 +224,8 @@ final class PlanChoices {
         var creator = new MirroredPlanCreator(console, options.toRequest(file.name()), file);
         ServerVersion version = upgradeVersion;
         if (version != null) {
-            return creator.createSitePlans((siteConsole, siteCreator) -> siteCreator.upgradeGoal(version, direct));
+            return creator.createSitePlans(
+                    (siteConsole, siteCreator) -> siteCreator.upgradeGoal(version, createChangeGoal(siteConsole)));
         }
         SiteGoal change = (siteConsole, siteCreator) -> {
             var goal = createChangeGoal(siteConsole);

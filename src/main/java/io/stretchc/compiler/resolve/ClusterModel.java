@@ -126,7 +126,7 @@ public record ClusterModel(
             return routes;
         }
         var addresses = new ArrayList<>(routes);
-        for (ServerModel peer : servers) {
+        for (ServerModel peer : all().toList()) {
             previous.findAddress(server.name(), peer.name())
                     .filter(former -> routes.contains(peer.routeAddress()))
                     .ifPresent(former -> addresses.set(routes.indexOf(peer.routeAddress()), former));

@@ -286,7 +286,7 @@ final class KubernetesDriver implements ServerRuntime {
     @Override
     public Outcome configure(ConfigureServer action, boolean isReachable) {
         if (action.emptiesStore()) {
-            return restartEmpty(hosts.cluster().server(action.server()).orElseThrow());
+            return restartEmpty(hosts.cluster(), action);
         }
         return attempt(action, (server, objects) -> {
             var unused = requireFile(server, objects);

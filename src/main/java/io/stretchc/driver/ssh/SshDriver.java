@@ -291,7 +291,7 @@ public final class SshDriver implements ServerRuntime {
     @Override
     public Outcome configure(ConfigureServer action, boolean isReachable) {
         if (action.emptiesStore()) {
-            return restartEmpty(hosts.cluster().server(action.server()).orElseThrow());
+            return restartEmpty(hosts.cluster(), action);
         }
         return attempt(() -> {
             ServerLocation location = locator.locate(action);

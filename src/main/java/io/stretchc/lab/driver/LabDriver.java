@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -102,7 +103,7 @@ public record LabDriver(
         if (!action.emptiesStore()) {
             return LocalDriver.super.configure(action, isReachable);
         }
-        return withServer(action.server(), Role.SERVER, (lab, server) -> {
+        return withServer(action.server(), Objects.requireNonNullElse(action.role(), Role.SERVER), (lab, server) -> {
             if (LocalDriver.writeTags(server, new RetagServer(action.server(), action.tags()))
                     instanceof Outcome.Failed failure) {
                 return failure;

@@ -70,7 +70,7 @@ final class PlanTitle {
     private Optional<String> listChanges() {
         addServers("add", Action::startedServer);
         addServers("remove", PlanTitle::removedServer);
-        addServers("change the encryption key of", action -> action.restartsEmpty() ? action.server() : null);
+        addServers("refill", action -> action.restartsEmpty() ? action.server() : null);
         addServers(
                 "restart",
                 action -> action.rebootedServers().isEmpty() && !action.restartsEmpty()

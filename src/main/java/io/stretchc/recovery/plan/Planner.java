@@ -187,7 +187,7 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
 
     @Override
     public PlanResult upgrade(Scenario.Upgrade scenario) {
-        var context = new PlanningContext(input.withCredentialsForDeclaredStreams(), null);
+        var context = new PlanningContext(input.withRunningReplacements().withCredentialsForDeclaredStreams(), null);
         if (scenario.removesFlag()) {
             return planIfAllowed(Purpose.UPGRADE, context, () -> new FlagRemovalPlanner(context, scenario));
         }
@@ -206,11 +206,11 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         PlanningContext observed = PlanningContext.ofChange(current, scenario::changes);
         Optional<ServerModel> stranded = StrandedServer.find(observed)
                 .filter(server -> scenario.reconfigured().contains(server.name()));
-        if (scenario.keyChange() != null && stranded.isPresent()) {
+        if (scenario.storeChange() != null && stranded.isPresent()) {
             return new PlanResult.Refused(List.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
-                    The encryption key cannot be changed while a server is down, because the others restart empty.
+                    The encryption key and `store_dir` cannot be changed while a server is down, because the others restart empty.
 
-                    If an `apply` has stopped it, run that again. Otherwise start the server with the key of its store.""")));
+                    If an `apply` has stopped it, run that again. Otherwise start the server with its previous configuration.""")));
         }
         if (stranded.isPresent()) {
             Scenario.Converge limited = scenario.limitedToServers(stranded.get().name());

@@ -503,7 +503,7 @@ public sealed interface Scenario {
      * @param configurationChanges the values of the changed settings that are not in {@code observed}
      * @param lostServers the declared servers that a failover has removed, or replaced with stand-ins; they stay away
      * @param reboot the servers whose hosts reboot
-     * @param keyChange null unless servers of {@code restart} lose their encryption key
+     * @param storeChange null unless servers of {@code restart} lose their stores
      */
     @JsonTypeName("converge")
     record Converge(
@@ -541,8 +541,8 @@ public sealed interface Scenario {
 
             @JsonProperty("reboot") @Stored(optional = true) List<ServerName> reboot,
 
-            @JsonProperty("key_change") @Stored(optional = true) @Nullable
-            KeyChange keyChange)
+            @JsonProperty("store_change") @Stored(optional = true) @Nullable
+            StoreChange storeChange)
             implements Scenario {
         /** Stands in {@link #settings} for all settings of accounts, which all servers share. */
         public static final String ACCOUNTS = "accounts";
@@ -626,7 +626,7 @@ public sealed interface Scenario {
                     configurationChanges,
                     lostServers,
                     reboot,
-                    keyChange);
+                    storeChange);
         }
 
         /** Returns this change extended by resetting these stream settings to their defaults. */
@@ -644,7 +644,7 @@ public sealed interface Scenario {
                     configurationChanges,
                     lostServers,
                     reboot,
-                    keyChange);
+                    storeChange);
         }
 
         /** Returns this change with the old and new values of its settings. */
@@ -662,7 +662,7 @@ public sealed interface Scenario {
                     changes,
                     lostServers,
                     reboot,
-                    keyChange);
+                    storeChange);
         }
 
         /** Returns this change for a cluster that has failed over from these servers. */
@@ -680,7 +680,7 @@ public sealed interface Scenario {
                     configurationChanges,
                     lost,
                     reboot,
-                    keyChange);
+                    storeChange);
         }
 
         /** Returns only the changes of configurations, with a restart for a server that cannot reload. */
@@ -705,11 +705,11 @@ public sealed interface Scenario {
                     configurationChanges,
                     lostServers,
                     List.of(),
-                    keyChange);
+                    storeChange);
         }
 
         /** Returns this change with servers that restart empty. */
-        public Converge with(@Nullable KeyChange change) {
+        public Converge with(@Nullable StoreChange change) {
             return new Converge(
                     reload,
                     restart,
@@ -741,7 +741,7 @@ public sealed interface Scenario {
                     configurationChanges,
                     lostServers,
                     servers,
-                    keyChange);
+                    storeChange);
         }
 
         /** Returns this change with a restart for those of the given servers that would reload. */
@@ -760,7 +760,7 @@ public sealed interface Scenario {
                     configurationChanges,
                     lostServers,
                     reboot,
-                    keyChange);
+                    storeChange);
         }
 
         /** The servers that get a new configuration. */

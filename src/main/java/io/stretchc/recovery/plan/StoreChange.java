@@ -15,11 +15,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a change in which servers lose the key of their stores, and therefore restart empty.
+ * The part of a change in which servers lose the key or the directory of their stores, and therefore restart empty.
  *
  * @param originals what had fewer than {@link #REPLICAS} before the first step, so that a successor plan can restore it
  */
-public record KeyChange(
+public record StoreChange(
         @JsonProperty("servers") List<ServerName> servers,
         @JsonProperty("originals") @Stored(optional = true) List<Original> originals) {
     /** With this many replicas, those that keep their stores are a quorum. */
@@ -41,12 +41,12 @@ public record KeyChange(
             @JsonProperty("tags") @Stored(optional = true) List<String> tags) {}
 
     /** Returns the change of these servers in a cluster in which it has not begun. */
-    public static KeyChange of(List<ServerName> servers, ClusterSnapshot snapshot) {
-        return new KeyChange(servers, List.of()).continuedIn(snapshot);
+    public static StoreChange of(List<ServerName> servers, ClusterSnapshot snapshot) {
+        return new StoreChange(servers, List.of()).continuedIn(snapshot);
     }
 
     /** Adds the streams and consumers that applications have created since the change began. */
-    public KeyChange continuedIn(ClusterSnapshot snapshot) {
+    public StoreChange continuedIn(ClusterSnapshot snapshot) {
         var all = new ArrayList<>(originals);
         for (StreamState stream : snapshot.streams()) {
             StreamId id = StreamId.of(stream);
@@ -67,7 +67,7 @@ public record KeyChange(
                             && findReplicas(id, consumer.name()).isEmpty())
                     .forEach(consumer -> all.add(new Original(id, consumer.name(), consumer.replicas(), List.of())));
         }
-        return new KeyChange(servers, all);
+        return new StoreChange(servers, all);
     }
 
     /** Returns whether a durable consumer has its own number of replicas, and needs more. */

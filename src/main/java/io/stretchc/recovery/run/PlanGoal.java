@@ -156,8 +156,8 @@ public final class PlanGoal {
 
     private boolean losesKey(ServerName server) {
         return scenario instanceof Scenario.Converge change
-                && change.keyChange() != null
-                && change.keyChange().servers().contains(server);
+                && change.storeChange() != null
+                && change.storeChange().servers().contains(server);
     }
 
     /** Returns the first entry of the plan's journal. */

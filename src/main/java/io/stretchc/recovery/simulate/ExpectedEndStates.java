@@ -7,8 +7,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
-import io.stretchc.recovery.plan.KeyChange;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StoreChange;
 import io.stretchc.recovery.simulate.ExpectedEndState.FullyReplicated;
 import io.stretchc.recovery.simulate.ExpectedEndState.ServerGoal;
 import io.stretchc.recovery.steps.StreamId;
@@ -224,7 +224,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                                     s.replicas(),
                                     topology.placementCluster(s).orElse(null))));
         }
-        Stream.ofNullable(converge.keyChange())
+        Stream.ofNullable(converge.storeChange())
                 .flatMap(change -> change.originals().stream())
                 .forEach(this::expectRestored);
         if (converge.partial()) {
@@ -237,7 +237,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
     }
 
     /** A successor plan begins with the replicas that its predecessor has added. */
-    private void expectRestored(KeyChange.Original original) {
+    private void expectRestored(StoreChange.Original original) {
         StreamGroup stream = start.streams().get(original.stream());
         if (original.consumer() == null && stream != null && stream.replicas() > original.replicas()) {
             streams.putIfAbsent(

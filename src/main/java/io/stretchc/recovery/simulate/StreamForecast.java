@@ -13,6 +13,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.EditedSettings;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Derives the streams after a plan, for a {@link SnapshotForecast}. The settings that the plan edits keep their old values. */
+/** Derives the streams after a plan, for a {@link SnapshotForecast}. */
 final class StreamForecast {
     private final PlanInput input;
     private final World start;
@@ -65,7 +66,7 @@ final class StreamForecast {
         }
         streams.replaceAll((id, stream) -> {
             StreamGroup group = end.stream(id);
-            return group == null || isUntouched(stream, group) ? stream : update(stream, group);
+            return group == null || isUntouched(stream, group) ? stream : update(edit(stream), group);
         });
         return List.copyOf(streams.values());
     }
@@ -76,6 +77,14 @@ final class StreamForecast {
 
     private boolean has(StreamId stream, Trait trait) {
         return actionsOn(stream).stream().anyMatch(action -> action.is(trait));
+    }
+
+    private StreamState edit(StreamState stream) {
+        StreamState edited = stream;
+        for (Action action : actionsOn(StreamId.of(stream))) {
+            edited = EditedSettings.after(edited, action);
+        }
+        return edited;
     }
 
     private boolean isUntouched(StreamState stream, StreamGroup group) {

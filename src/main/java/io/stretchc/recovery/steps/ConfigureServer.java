@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param restart whether the server is restarted with its store. If false, its version can reload all changed settings
  * @param role {@link Role#STAND_IN} for a stand-in, which has the name of a lost server; null for any other server
  * @param intermediate a phrase for how the configuration of this stage differs from the topology; null if it does not
- * @param emptiesStore whether the restart sets the store aside, because the configuration has another encryption key
+ * @param emptiesStore whether the restart sets the store aside, because the configuration has another encryption key or directory
  */
 @JsonTypeName("configure_server")
 public record ConfigureServer(

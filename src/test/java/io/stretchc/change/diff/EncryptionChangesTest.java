@@ -39,7 +39,7 @@ class EncryptionChangesTest {
         assertThat(obstacles(before, after)).isEmpty();
         assertThat(Diffs.of(TOPOLOGY.formatted(before), TOPOLOGY.formatted(after), null)
                         .warnings())
-                .contains(new SettingWarning.EncryptionKeyChanged(
+                .contains(new SettingWarning.StoresReplaced(
                         List.of(new ServerName("a1"), new ServerName("a2"), new ServerName("a3"))));
 
         String pair = TOPOLOGY.replace(", { name: a3, host: h3 }", "");

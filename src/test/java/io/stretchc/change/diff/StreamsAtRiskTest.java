@@ -3,13 +3,11 @@ package io.stretchc.change.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
-import io.stretchc.change.survival.SimulatedLoss;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.ServerName;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every change that makes nats-server delete or hide streams is named, and no other one. */
@@ -58,8 +56,8 @@ final class StreamsAtRiskTest {
                         TOPOLOGY, TOPOLOGY.replace("name: APP", "name: SHOP").replace("account: APP", "account: SHOP")))
                 .containsExactly(risk(DestructiveChange.ACCOUNT, "APP"));
         assertThat(streamWarnings(TOPOLOGY, ALONE)).containsExactly(risk(DestructiveChange.OUT_OF_A_CLUSTER, "n1"));
-        assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("store_dir: /data", "store_dir: /disk")))
-                .containsExactly(risk(DestructiveChange.STORE_DIR, "n1", "n2", "n3"));
+        assertThat(streamWarnings(ALONE, ALONE.replace("store_dir: /data", "store_dir: /disk")))
+                .containsExactly(risk(DestructiveChange.STORE_DIR, "n1"));
         assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("host: 10.0.0.3", "host: 10.0.0.3, jetstream: false")))
                 .containsExactly(risk(DestructiveChange.JETSTREAM, "n3"));
     }
@@ -81,24 +79,10 @@ final class StreamsAtRiskTest {
     }
 
     @Test
-    void aNewStoreDirectoryIsARiskOnlyForObservedStreamsWithFewerThanThreeReplicas() {
-        ResolvedTopology topology = Topologies.resolve(TOPOLOGY);
-        ClusterSnapshot snapshot = SimulatedLoss.ofDeclaredCluster(topology, new ServerVersion(2, 12, 15), Set.of());
-        ResolvedTopology moved = Topologies.resolve(TOPOLOGY.replace("store_dir: /data", "store_dir: /disk"));
-        List<ServerChange> changes = Diffs.comparison().servers(topology, moved);
-        ClusterSnapshot onlyReplicated = new ClusterSnapshot(
-                snapshot.cluster(),
-                snapshot.domain(),
-                snapshot.servers(),
-                snapshot.meta(),
-                snapshot.streams().stream()
-                        .filter(s -> s.name().equals("THREE"))
-                        .toList(),
-                snapshot.gaps());
-
-        assertThat(StreamsAtRisk.of(Diffs.EFFECTS, snapshot, moved, changes)).hasSize(1);
-        assertThat(StreamsAtRisk.of(Diffs.EFFECTS, onlyReplicated, moved, changes))
-                .isEmpty();
+    void aNewStoreDirectoryIsRefilledInAClusterOfThree() {
+        assertThat(streamWarnings(TOPOLOGY, TOPOLOGY.replace("store_dir: /data", "store_dir: /disk")))
+                .containsExactly(new SettingWarning.StoresReplaced(
+                        Stream.of("n1", "n2", "n3").map(ServerName::new).toList()));
     }
 
     /** Streams in memory have a limit of their own. */

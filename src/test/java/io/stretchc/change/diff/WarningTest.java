@@ -53,7 +53,7 @@ class WarningTest {
         }
         warnings.addAll(List.of(
                 new DataLoss.EncryptionKeyLost(servers, "Add servers."),
-                new SettingWarning.EncryptionKeyChanged(servers),
+                new SettingWarning.StoresReplaced(servers),
                 new DataLoss.StreamsDeleted(List.of("APP/foo")),
                 new DataLoss.ConsumerPositionsLost(
                         "APP/foo",

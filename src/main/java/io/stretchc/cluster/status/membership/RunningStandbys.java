@@ -38,10 +38,15 @@ public final class RunningStandbys {
 
     /** Returns the declarations of the stand-ins that run. */
     public static List<ServerModel> findStandIns(ClusterModel cluster, ClusterSnapshot snapshot) {
+        return find(Role.STAND_IN, cluster, snapshot);
+    }
+
+    /** Returns the declarations of the running servers with a role. */
+    public static List<ServerModel> find(Role role, ClusterModel cluster, ClusterSnapshot snapshot) {
         var membership = new MembershipView(cluster, snapshot);
         return membership.responding().stream()
                 .flatMap(server -> membership.declarationOf(server).stream())
-                .filter(model -> model.role() == Role.STAND_IN)
+                .filter(model -> model.role() == role)
                 .toList();
     }
 

@@ -175,9 +175,8 @@ public final class PlanPreconditions {
                         CONVERGE,
                         CONVERGE_WITH_RESTARTS,
                         EVACUATE));
-        List<Check> serverNamesMatch = List.of(
-                onlyFor(snapshot::checkRunningNamesAreDeclared, UPGRADE),
-                onlyFor(rejoin::checkRequestedServersAreDeclared, READMIT));
+        List<Check> serverNamesMatch = List.of(onlyFor(rejoin::checkRequestedServersAreDeclared, READMIT));
+
         List<Check> stateFitsScenario = List.of(
                 onlyFor(metaGroup::checkLostSiteIsDown, RECOVER, BRIDGE),
                 onlyFor(metaGroup::checkSiteHasNoStandIns, BRIDGE),

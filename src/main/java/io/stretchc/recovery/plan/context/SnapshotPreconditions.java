@@ -5,7 +5,6 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.membership.ConnectedClusterAdvice;
 import io.stretchc.cluster.status.membership.ReachabilityText;
-import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -219,19 +218,6 @@ final class SnapshotPreconditions {
             }
         }
         return List.of();
-    }
-
-    /** An upgrade restarts servers with the configurations on their hosts, which are those of the running names. */
-    List<Refusal> checkRunningNamesAreDeclared() {
-        List<String> renames = ReplacementResolver.of(context.input().topology(), context.snapshot())
-                .notes();
-        if (renames.isEmpty()) {
-            return List.of();
-        }
-        return List.of(Refusal.of(Reason.OUTDATED_NAMES, """
-                The server names in the topology are out of date.
-
-                %s Then run this command again.""", String.join(" ", renames)));
     }
 
     /**

@@ -72,7 +72,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Start the new servers, and cordon those that will leave so that they get no new replicas.
  *   <li>Reload, then restart, the servers whose configuration changes. A reload may tell a server the new address of
  *       one that restarts. A server keeps a tag that it is to lose as long as a stream's placement has it. Then reboot
- *       the selected hosts. {@link StoreRefills} restarts those that lose their encryption key.
+ *       the selected hosts. {@link StoreRefills} restarts those that lose their stores.
  *   <li>Widen the filters that await new subjects. Edit the streams that give up subjects, create the missing ones,
  *       origins before their mirrors, and edit the others.
  *   <li>Move the streams whose placement changes, and then remove the tags that were kept for them.
@@ -247,7 +247,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     /**
      * This plan installs no other version. It tolerates a difference only if an upgrade has begun, arbiters run for an
-     * evacuated site or it is a stage for the servers alone, because an upgrade may then need this plan first.
+     * evacuated site or it is a stage for a part of the edit, because another version may then need this plan first.
      */
     private void checkDeclaredVersionRuns() {
         ServerVersion declared = context.cluster().version();
@@ -259,10 +259,10 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             return;
         }
         ServerVersion running = versions.get(0);
-        boolean isOutdated = Upgrades.isUpgrade(declared, running);
-        if (!isOutdated && changesSharedSettings()) {
+        if (precedesOtherStages()) {
             return;
         }
+        boolean isOutdated = Upgrades.isUpgrade(declared, running);
         String remedy = isOutdated
                 ? "Set `server_version: " + running + "` in the topology, then run this command again."
                 : "Upgrade first: " + SuggestedCommands.plan("--upgrade-to", List.of(declared)) + ".";
@@ -274,7 +274,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     /** Streams are replaced after the upgrade, so they are not hidden before it. */
-    private boolean changesSharedSettings() {
+    private boolean precedesOtherStages() {
         IntermediateConfiguration intermediate = context.input().source().intermediate();
         return change.partial()
                 && context.input().source().isAmongIntermediates()
@@ -662,12 +662,12 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     /**
-     * Returns the arbiters that an evacuation left behind, the unreachable ones first. A partial change keeps them, and
-     * so do the only survivor of a failover, which could commit nothing alone, and the survivors of an offline cluster.
+     * Returns the arbiters that an evacuation left behind, the unreachable ones first. A partial change keeps those that it
+     * does not name. The only survivor of a failover, which could commit nothing alone, and the survivors of an offline cluster
+     * keep all.
      */
     private List<ServerName> arbitersToRemove() {
-        if (change.partial()
-                || !context.offlineClusters().isEmpty()
+        if (!context.offlineClusters().isEmpty()
                 || (!change.lostServers().isEmpty() && context.survivors().size() == 1)) {
             return List.of();
         }
@@ -675,6 +675,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         context.metaMembers().stream()
                 .filter(member -> context.roleOf(member) == Role.ARBITER)
                 .forEach(arbiters::add);
+        arbiters.removeIf(arbiter -> !change.changes(arbiter));
         return Lists.concat(context.filterUnreachable(arbiters), context.filterReachable(arbiters));
     }
 

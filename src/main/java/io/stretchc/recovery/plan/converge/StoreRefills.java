@@ -4,10 +4,10 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.recovery.plan.KeyChange;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StoreChange;
 import io.stretchc.recovery.plan.builder.ConsumerGrowth;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Gives servers another encryption key. nats-server cannot convert a store: with {@code prev_key}, it opens neither its Raft logs
+ * Gives servers another encryption key or {@code store_dir}. nats-server cannot convert a store: with {@code prev_key}, it opens neither its Raft logs
  * nor its consumers (source code of 2.11.17 to 2.15.4). Each server therefore restarts empty, and copies its replicas again.
  *
  * <ol>
@@ -43,11 +43,11 @@ final class StoreRefills {
     private final PlacementSearch placements;
     private final PlanBuilder steps;
     private final StreamMoves moves;
-    private final KeyChange change;
+    private final StoreChange change;
 
     private final List<ServerName> restarted;
 
-    /** The servers that still have the previous key. */
+    /** The servers that still have their previous stores. */
     private final List<ServerName> servers;
 
     StoreRefills(
@@ -60,7 +60,7 @@ final class StoreRefills {
         this.placements = placements;
         this.steps = steps;
         this.moves = moves;
-        change = Optional.ofNullable(scenario.keyChange()).orElseGet(() -> new KeyChange(List.of(), List.of()));
+        change = Optional.ofNullable(scenario.storeChange()).orElseGet(() -> new StoreChange(List.of(), List.of()));
         restarted = scenario.restart();
         servers = change.servers().stream().filter(scenario.restart()::contains).toList();
     }
@@ -82,19 +82,17 @@ final class StoreRefills {
             return;
         }
         int votes = context.countVotes(context.reachableMembers());
-        if (servers.stream().anyMatch(context::isRunningStandIn)
-                || !Quorum.isReached(votes - 1, context.snapshot().meta().size())) {
+        if (!Quorum.isReached(votes - 1, context.snapshot().meta().size())) {
             findings.refuse(Reason.TOO_FEW_SERVERS, """
-                    The encryption key cannot be changed now. Each server restarts empty, which a stand-in cannot, and the
-                    meta group needs its quorum meanwhile.
-
-                    Keep the previous key in the topology while servers are down.""");
+                    The encryption key and `store_dir` cannot be changed now. Each server restarts empty, and the meta group
+                    needs its quorum meanwhile.
+                    Keep their previous values in the topology while servers are down.""");
         }
         for (StreamAssessment stream : context.streams()) {
             findObstacle(stream, limits)
                     .ifPresent(obstacle -> findings.addRefusal(
                             Refusal.ofLiteral(Reason.LAST_REPLICA_AT_RISK, """
-                            Stream `%s` could lose data. For another encryption key, each server restarts empty, so the
+                            Stream `%s` could lose data. For another encryption key or `store_dir`, each server restarts empty, so the
                             stream and its consumers need three replicas meanwhile.
 
                             %s""", stream.id(), obstacle)));
@@ -111,13 +109,13 @@ final class StoreRefills {
         if (!context.hasCredentialsFor(stream.id())) {
             return Optional.of("Scaling needs the credentials of its account. Pass them with `--account-context`.");
         }
-        if (stream.replicas() >= KeyChange.REPLICAS) {
+        if (stream.replicas() >= StoreChange.REPLICAS) {
             return Optional.empty();
         }
         if (!canHoldAll(stream, PlacementSearch.ANY_SERVER)) {
             return Optional.of("Too few servers of its cluster can take them. Add servers to the topology.");
         }
-        return limits.reserveScaling(stream.state(), KeyChange.REPLICAS)
+        return limits.reserveScaling(stream.state(), StoreChange.REPLICAS)
                 .map(excess -> "Its account does not allow that: " + excess + ". Raise its limits.");
     }
 
@@ -127,18 +125,18 @@ final class StoreRefills {
 
     private boolean needsMoreReplicas(StreamAssessment stream) {
         return isAffected(stream)
-                && (stream.replicas() < KeyChange.REPLICAS
+                && (stream.replicas() < StoreChange.REPLICAS
                         || !findScaledConsumers(stream).isEmpty());
     }
 
     private static List<ConsumerState> findScaledConsumers(StreamAssessment stream) {
         return stream.state().consumers().stream()
-                .filter(KeyChange::hasTooFewReplicas)
+                .filter(StoreChange::hasTooFewReplicas)
                 .toList();
     }
 
     private boolean canHoldAll(StreamAssessment stream, List<String> tags) {
-        return placements.forStream(stream).canHold(tags, KeyChange.REPLICAS);
+        return placements.forStream(stream).canHold(tags, StoreChange.REPLICAS);
     }
 
     /** Returns the servers that should restart before streams are scaled, because they take no replica until then. */
@@ -151,10 +149,10 @@ final class StoreRefills {
     }
 
     /**
-     * Adds the steps of the class comment, if any server loses its key. They then have all restarts of the change.
+     * Adds the steps of the class comment, if any server loses its store. They then have all restarts of the change.
      *
      * @param first the servers that restart before streams are scaled
-     * @param addRestarts adds the restarts of some servers, with {@link #addRestart} for those that lose their key
+     * @param addRestarts adds the restarts of some servers, with {@link #addRestart} for those that lose their stores
      */
     void addSteps(List<ServerName> first, Consumer<List<ServerName>> addRestarts, PlanFindings findings) {
         if (servers.isEmpty()) {
@@ -176,7 +174,7 @@ final class StoreRefills {
     }
 
     private boolean leavesPlacement(StreamAssessment stream) {
-        return stream.replicas() < KeyChange.REPLICAS && !canHoldAll(stream, stream.tags());
+        return stream.replicas() < StoreChange.REPLICAS && !canHoldAll(stream, stream.tags());
     }
 
     private void addReplicas(StreamAssessment stream) {
@@ -191,9 +189,11 @@ final class StoreRefills {
         if (leavesPlacement(stream)) {
             moves.move(stream, PlacementSearch.ANY_SERVER, "The placement has too few servers for three replicas.");
         }
-        if (stream.replicas() < KeyChange.REPLICAS) {
+        if (stream.replicas() < StoreChange.REPLICAS) {
             moves.scale(
-                    stream, KeyChange.REPLICAS, "The stream needs a quorum of replicas while a server restarts empty.");
+                    stream,
+                    StoreChange.REPLICAS,
+                    "The stream needs a quorum of replicas while a server restarts empty.");
         } else {
             steps.streams()
                     .awaitReplication(stream)
@@ -203,7 +203,7 @@ final class StoreRefills {
 
     /** The stream is scaled before its consumers, whose remaining replicas would otherwise be on servers that it leaves. */
     private void removeReplicas(StreamAssessment stream) {
-        if (stream.replicas() < KeyChange.REPLICAS) {
+        if (stream.replicas() < StoreChange.REPLICAS) {
             steps.streams()
                     .moveLeader(stream.id(), stream.peers())
                     .addWithReason("Scaling down keeps the leader's replica.");
@@ -255,7 +255,7 @@ final class StoreRefills {
     void addRestart(ServerName server, StepDraft restart) {
         restart.irreversible()
                 .addWithReason(
-                        "nats-server cannot convert a store to another encryption key, so the server copies its replicas again.");
+                        "nats-server neither converts a store to another encryption key nor moves it, so the server copies its replicas again.");
         context.streams(stream ->
                         stream.peers().contains(server) || steps.projected().hasPeerChanges(stream))
                 .forEach(stream -> steps.streams()

@@ -182,7 +182,7 @@ public final class ClusterDiagnosis {
 
     /** Returns the same for callers that need no other part of the diagnosis. */
     public static Optional<ServerVersion> findPendingUpgrade(PlanInput input) {
-        return new ClusterDiagnosis(new PlanningContext(input, null)).pendingUpgrade();
+        return new ClusterDiagnosis(new PlanningContext(input.withRunningReplacements(), null)).pendingUpgrade();
     }
 
     /** Returns whether work may be left after a change of the whole topology: an upgrade, or the removal of stale peers. */

@@ -75,8 +75,8 @@ import java.util.stream.Stream;
  * REPLICA_DAMAGED      replicas differ, or one has stopped         try refill
  * LOST_HOSTS_          servers were removed, and their hosts are   the rest of the failover, else converge or
  *   UNREACHABLE        known to be unreachable                     upgrade without these servers
- * SHARED_SETTINGS_     servers are absent, or an upgrade is        the change of what a server that starts must
- *   DIFFER             pending                                     share with the others, if there is one
+ * EDIT_COMES_FIRST     servers are absent, or an upgrade is        the part of the change without which a server
+ *                      pending                                     that starts would not work, if there is one
  * SERVERS_REMOVED      servers were removed                        restore or readmit
  * TEMPORARY_FAILOVER   an arbiter runs, or the quorum is lowered   try return
  * TOPOLOGY_DIFFERS     always                                      try converge
@@ -100,11 +100,8 @@ public final class ScenarioSelector {
     public interface ChangePlanning {
         PlanResult plan(List<ServerName> lost);
 
-        /**
-         * Plans only for the running servers, and only if one that starts with its declared configuration could not join them,
-         * or not read its store.
-         */
-        default PlanResult planSharedSettings(List<ServerName> lost) {
+        /** Plans only the part without which a server that starts could not join the others, or not serve its streams. */
+        default PlanResult planPrerequisites(List<ServerName> lost) {
             return new PlanResult.NothingToDo("");
         }
     }
@@ -186,7 +183,7 @@ public final class ScenarioSelector {
                         DecisionRule.LOST_HOSTS_UNREACHABLE,
                         this::mustStayFailedOver,
                         () -> Optional.of(stayFailedOver())),
-                new Row(DecisionRule.SHARED_SETTINGS_DIFFER, this::willServersStart, this::trySharedSettings),
+                new Row(DecisionRule.EDIT_COMES_FIRST, this::willServersStart, this::tryPrerequisites),
                 new Row(
                         DecisionRule.SERVERS_REMOVED,
                         () -> !diagnosis.removedServers().isEmpty(),
@@ -307,7 +304,7 @@ public final class ScenarioSelector {
 
     private PlanResult planChangeOrUpgrade(List<ServerName> lost) {
         Optional<ServerVersion> version = diagnosis.pendingUpgrade();
-        PlanResult change = version.flatMap(pending -> planSharedSettings(lost)).orElseGet(() -> planChange(lost));
+        PlanResult change = version.flatMap(pending -> planPrerequisites(lost)).orElseGet(() -> planChange(lost));
         boolean isUpgradeNext = version.isPresent()
                 && !(change instanceof PlanResult.Planned)
                 && !isRefusedFor(change, Set.of(Reason.UNSUPPORTED_CHANGE));
@@ -677,8 +674,8 @@ public final class ScenarioSelector {
                 : result;
     }
 
-    private Optional<Recommendation> trySharedSettings() {
-        return planSharedSettings(diagnosis.removedServers())
+    private Optional<Recommendation> tryPrerequisites() {
+        return planPrerequisites(diagnosis.removedServers())
                 .map(result -> result instanceof PlanResult.Planned planned
                         ? new Proposal(TOPOLOGY_DIFFERS, planned)
                         : result);
@@ -812,8 +809,8 @@ public final class ScenarioSelector {
         return result;
     }
 
-    private Optional<PlanResult> planSharedSettings(List<ServerName> lost) {
-        PlanResult result = changePlanner.planSharedSettings(lost);
+    private Optional<PlanResult> planPrerequisites(List<ServerName> lost) {
+        PlanResult result = changePlanner.planPrerequisites(lost);
         if (result instanceof PlanResult.NothingToDo) {
             return Optional.empty();
         }

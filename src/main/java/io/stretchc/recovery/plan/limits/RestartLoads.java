@@ -3,10 +3,7 @@ package io.stretchc.recovery.plan.limits;
 import io.stretchc.cluster.safety.LoadCheck;
 import io.stretchc.cluster.safety.Rejection;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Grouping;
@@ -14,7 +11,7 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.EditedSettings;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.Upgrades;
@@ -24,7 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestartLoads {
     private static final String HOW_TO_EDIT =
-            "declared ones in the topology, with a plan of their own; others with `nats stream edit` or"
-                    + " `nats consumer edit`";
+            "declared ones in the topology, and others with `nats stream edit` or `nats consumer edit`";
 
     private record Finding(LoadCheck.Start start, Rejection rejection) {}
 
@@ -69,44 +64,11 @@ final class RestartLoads {
         action.restartedServers().forEach(restarted -> checkStart(restarted, action.installs()));
         StreamId stream = action.stream();
         if (stream != null) {
-            streams.computeIfPresent(stream, (id, state) -> applyTo(state, action));
+            streams.computeIfPresent(
+                    stream,
+                    (id, state) -> action.is(Trait.DELETES_STREAM) ? null : EditedSettings.after(state, action));
             check = null;
         }
-    }
-
-    /** Returns null if the action deletes the stream. */
-    private static @Nullable StreamState applyTo(StreamState stream, Action action) {
-        if (action.is(Trait.DELETES_STREAM)) {
-            return null;
-        }
-        Optional<ConsumerAction> onConsumer = action.consumerAction();
-        if (onConsumer.isPresent()) {
-            List<ConsumerState> consumers = stream.consumers().stream()
-                    .flatMap(consumer -> applyTo(consumer, onConsumer.get()).stream())
-                    .toList();
-            return stream.with(stream.members(), consumers, stream.live());
-        }
-        if (action.settingChanges().isEmpty()) {
-            return stream;
-        }
-        StreamConfig config = stream.config();
-        return new StreamState(
-                stream.account(),
-                stream.name(),
-                config.withJson(StreamEdit.apply(config.json(), action.settingChanges())),
-                stream.members(),
-                stream.consumers(),
-                stream.live());
-    }
-
-    private static Optional<ConsumerState> applyTo(ConsumerState consumer, ConsumerAction action) {
-        if (!consumer.name().equals(action.consumer())) {
-            return Optional.of(consumer);
-        }
-        return action.deletesConsumer()
-                ? Optional.empty()
-                : Optional.of(consumer.withJson(
-                        action.createdConfig().orElseGet(() -> StreamEdit.apply(consumer.json(), action.changes()))));
     }
 
     private void checkStart(ServerName server, @Nullable ServerVersion installed) {
@@ -146,18 +108,18 @@ final class RestartLoads {
                         """
                         These would stop working on nats-server %s: %s.
 
-                        Change those settings first: %s. Then run this command again.""",
+                        Change those settings: %s. Then run this command again.""",
                         version,
                         rejected,
                         HOW_TO_EDIT);
             case ACCOUNT_LIMIT -> Refusal.ofLiteral(Reason.ACCOUNT_LIMIT, """
                     When a server restarts, it would not load what exceeds the limits of an account: %s.
 
-                    Raise the limit of the account, or change those settings first: %s. Then run this command again.""", rejected, HOW_TO_EDIT);
+                    Raise the limit of the account, or change those settings: %s. Then run this command again.""", rejected, HOW_TO_EDIT);
             case SERVER_LIMIT -> Refusal.ofLiteral(Reason.SERVER_LIMIT, """
                     When a server restarts, it would not load what exceeds its `jetstream.limits`: %s.
 
-                    Raise that limit under `extra`, or change those settings first: %s. Then run this command again.""", rejected, HOW_TO_EDIT);
+                    Raise that limit under `extra`, or change those settings: %s. Then run this command again.""", rejected, HOW_TO_EDIT);
         };
     }
 

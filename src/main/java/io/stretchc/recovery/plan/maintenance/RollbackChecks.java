@@ -74,7 +74,7 @@ record RollbackChecks(PlanningContext context, ServerVersion newest, ServerVersi
                 Streams with sources would lose replicas. With the feature flag `%s`, %s [writes|write] Raft snapshots
                 that nats-server %s rejects.
 
-                Remove the flag from the topology, and apply that change first.""", SOURCE_SNAPSHOTS_FLAG, ServerModel.names(flagged), target));
+                Remove the flag from the topology. The plan then turns it off before the rollback.""", SOURCE_SNAPSHOTS_FLAG, ServerModel.names(flagged), target));
     }
 
     /** The plan does not restart the servers of connected clusters, with which it shares the meta group. */

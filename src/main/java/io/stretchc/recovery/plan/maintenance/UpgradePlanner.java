@@ -122,7 +122,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                 %s would reject every client after the upgrade. On nats-server %s, that is the meaning of a
                 `max_connections` below 1.
 
-                Set `max_connections: 2147483647`, and apply that change first.""", ServerModel.names(closed), target);
+                Set `max_connections: 2147483647` in the topology. The plan then changes it before the upgrade.""", ServerModel.names(closed), target);
         }
     }
 

@@ -26,14 +26,14 @@ public sealed interface ServerWarning extends PlanWarning {
         }
     }
 
-    /** Servers restart empty, to get another encryption key. */
+    /** Servers restart empty, to get another encryption key or directory. */
     record StoresRefilled(List<ServerName> servers) implements ServerWarning {
         @Override
         public String text() {
             return Messages.format("""
-                For another encryption key, %s [restarts|restart] empty, one at a time, and [copies its|copy their] replicas
+                For another encryption key or `store_dir`, %s [restarts|restart] empty, one at a time, and [copies its|copy their] replicas
                 again. Streams and durable consumers with fewer than three replicas get three meanwhile. Ephemeral consumers
-                can deliver messages again. The old stores take space, and the previous key decrypts them, until you delete
+                can deliver messages again. The old stores take space, and have all their data, until you delete
                 them.""", servers);
         }
     }

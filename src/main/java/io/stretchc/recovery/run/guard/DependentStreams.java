@@ -71,7 +71,7 @@ public final class DependentStreams {
                 .toList();
     }
 
-    /** No approval covers a loss for another encryption key, so this also protects durable consumers. */
+    /** No approval covers a loss in a restart with an empty store, so this also protects durable consumers. */
     private static List<Condition> findSoleReplicas(List<ServerName> emptied, ClusterSnapshot snapshot) {
         Predicate<List<Member>> isSole =
                 members -> members.size() == 1 && members.get(0).isAnyOf(emptied);

@@ -7,7 +7,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ConsumerLoss;
-import io.stretchc.recovery.plan.KeyChange;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
@@ -16,6 +15,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StoreChange;
 import io.stretchc.recovery.plan.Strategy;
 import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.approval.ApprovalCheck;
@@ -156,17 +156,17 @@ public final class SuccessorPlanner {
                 change.reboot().stream()
                         .filter(server -> !rebooted.contains(server))
                         .toList(),
-                continueKeyChange(change.keyChange(), progress, snapshot));
+                continueStoreChange(change.storeChange(), progress, snapshot));
     }
 
-    private static @Nullable KeyChange continueKeyChange(
-            @Nullable KeyChange change, Progress progress, ClusterSnapshot snapshot) {
+    private static @Nullable StoreChange continueStoreChange(
+            @Nullable StoreChange change, Progress progress, ClusterSnapshot snapshot) {
         if (change == null) {
             return null;
         }
         return progress.hasAnyCall() || progress.successors() > 0
                 ? change.continuedIn(snapshot)
-                : KeyChange.of(change.servers(), snapshot);
+                : StoreChange.of(change.servers(), snapshot);
     }
 
     /** A host reboots only once for a plan, so a step that only waits for its servers to catch up is not repeated. */

@@ -3,10 +3,10 @@ package io.stretchc.recovery.plan.converge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.KeyChange;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.StoreChange;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
@@ -20,7 +20,7 @@ class StoreRefillsTest {
         World start = UnreachableServerFixtures.world("2.10.27");
         List<ServerName> servers = List.copyOf(start.reachableServers());
         var change = new Scenario.Converge(List.of(), servers, List.of(), List.of(), List.of(), List.of(), List.of())
-                .with(new KeyChange(servers, List.of()));
+                .with(new StoreChange(servers, List.of()));
 
         Plan plan = LostSite.planned(UnreachableServerFixtures.result(start, change));
 

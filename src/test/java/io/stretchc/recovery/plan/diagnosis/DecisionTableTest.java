@@ -119,7 +119,7 @@ class DecisionTableTest {
                         Kind.DAMAGED_STREAMS);
             case LOST_HOSTS_UNREACHABLE ->
                 example(decideWithHostsOfUsUnreachable(), "converge", Kind.REMOVED_BY_ASSUMPTION);
-            case SHARED_SETTINGS_DIFFER -> example(decideWithSharedSettings(), "converge", Kind.REMOVED_BY_ASSUMPTION);
+            case EDIT_COMES_FIRST -> example(decideWithSharedSettings(), "converge", Kind.REMOVED_BY_ASSUMPTION);
             case SERVERS_REMOVED ->
                 example(decide(withoutUs(), "recover", "restore"), "restore --site us", Kind.REMOVED_BY_ASSUMPTION);
             case TEMPORARY_FAILOVER ->
@@ -410,7 +410,7 @@ class DecisionTableTest {
             }
 
             @Override
-            public PlanResult planSharedSettings(List<ServerName> lost) {
+            public PlanResult planPrerequisites(List<ServerName> lost) {
                 return anyPlan();
             }
         };
