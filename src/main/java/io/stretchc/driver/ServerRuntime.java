@@ -1,7 +1,6 @@
 package io.stretchc.driver;
 
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.run.Driver;
@@ -37,8 +36,8 @@ public interface ServerRuntime extends Driver {
     /** Stops a server, and starts it empty with its compiled configuration. Both calls can be repeated. */
     default Outcome restartEmpty(ClusterModel cluster, ConfigureServer action) {
         ServerModel server = cluster.all()
-                .filter(model -> model.name().equals(action.server())
-                        && (model.role() == Role.STAND_IN) == (action.role() == Role.STAND_IN))
+                .filter(model ->
+                        model.name().equals(action.server()) && !model.role().differsFrom(action.role()))
                 .findFirst()
                 .orElseThrow();
         Outcome stopped = stop(new StopServer(server.name(), server.role()));

@@ -1,19 +1,15 @@
 package io.stretchc.cli;
 
+import static io.stretchc.cli.SnapshotPlanning.running;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.Topologies;
-import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.real.PlanFiles;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +62,14 @@ final class EditComesFirstTest {
     }
 
     @Test
+    void nothingIsPlannedForAnUpgradeThatStaysImpossible() {
+        String before = topology("2.15.4", "extra: { feature_flags: { js_snapshot_sources: true } }");
+
+        assertThatThrownBy(() -> planStages(before, running(before), topology("2.15.4", ""), "--upgrade-to", "2.11.17"))
+                .hasMessageContaining("Only the previous minor version");
+    }
+
+    @Test
     void aStreamIsEditedBeforeServersRestartWithALimitThatItExceeds() throws IOException {
         String before = topology("2.15.4", "");
         String after = topology("2.15.4", "limits: { max_file_store: 10GB }")
@@ -76,36 +80,10 @@ final class EditComesFirstTest {
         assertThat(planStages(before, running(before), after)).containsExactly("converge", "converge");
     }
 
-    private static ClusterFixture running(String topology) {
-        ClusterFixture cluster = ClusterFixture.healthy();
-        ClusterModel declared = Topologies.resolve(topology).backbone();
-        declared.servers()
-                .forEach(server -> cluster.server(server.name().text()).version = String.valueOf(declared.version()));
-        return cluster;
-    }
-
     /** Returns the scenario of each stage. */
     private List<String> planStages(String before, ClusterFixture cluster, String after, String... options)
             throws IOException {
-        Path snapshot = work.resolve("snapshot.json");
-        try (OutputStream output = Files.newOutputStream(snapshot)) {
-            new SnapshotCodec().write(cluster.snapshot(), output);
-        }
-        Path plan = work.resolve("plan.yaml");
-        Stream<Object> arguments = Stream.of(
-                "plan",
-                Files.writeString(work.resolve("after.yaml"), after),
-                "--from",
-                Files.writeString(work.resolve("before.yaml"), before),
-                "--snapshot",
-                snapshot,
-                "-o",
-                plan);
-        Invocation run = Invocation.of(
-                Map.of(),
-                Stream.concat(arguments.map(Object::toString), Stream.of(options))
-                        .toArray(String[]::new));
-        assertThat(run.exit()).as("%s", run).isZero();
+        Path plan = SnapshotPlanning.plan(work, before, cluster.snapshot(), after, options);
         return PlanFiles.readStages(plan).stream()
                 .map(stage -> stage.scenario().word())
                 .toList();

@@ -3,6 +3,7 @@ package io.stretchc.real;
 import io.stretchc.real.EditedStream.Form;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -76,7 +77,7 @@ final class EditedTopology {
                     .mapToObj(number -> "{ name: n%s, unique: n%s, ports: { client: %s, cluster: %s } }"
                             .formatted(number, Math.min(number, FIRST_OF_B), firstPort + number, routePortOf(number)))
                     .collect(Collectors.joining(
-                            ", ", "{ name: %s, replacements: %s, servers: [".formatted(name, replacements), "] }"));
+                            ", ", "{ name: %s, %s servers: [".formatted(name, standbys.getOrDefault(name, "")), "] }"));
         }
     }
 
@@ -86,7 +87,8 @@ final class EditedTopology {
     final List<String> planOptions = new ArrayList<>();
     private final Side before;
     private final Side after;
-    private int replacements;
+    /** The keys that declare the standby servers of a site. */
+    private final Map<String, String> standbys = new HashMap<>();
 
     EditedTopology(String version, int firstPort, int size) {
         this.firstPort = firstPort;
@@ -116,7 +118,14 @@ final class EditedTopology {
     }
 
     void declareReplacements() {
-        replacements = 1;
+        standbys.put("b", "replacements: 1,");
+    }
+
+    void declareArbiter() {
+        standbys.put(
+                "a",
+                "arbiters: [{ name: n9, ports: { client: %s, cluster: %s } }],"
+                        .formatted(firstPort + 9, firstPort + 19));
     }
 
     void moveRoutePorts() {

@@ -142,6 +142,8 @@ final class OnePlanIT {
         var topology = new EditedTopology(version, FIRST_PORT, draw.state().servers);
         if (draw.state() == State.FAILED_OVER_FOR_NEW_NAMES) {
             topology.declareReplacements();
+        } else if (draw.state() == State.DRAINED_WITH_ARBITERS) {
+            topology.declareArbiter();
         }
         Set<TopologyEdit> edits = draw.edits();
         edits.forEach(edit -> edit.declare(topology));

@@ -162,7 +162,7 @@ final class RefusedChangesIT {
                 """;
         RefusedDeployment cluster = RefusedDeployment.start(home, world);
 
-        cluster.changeInStages(world.replace("storage: file", "storage: memory"), 4);
+        cluster.changeInStages(world.replace("storage: file", "storage: memory"), 2);
 
         cluster.assertNoChanges();
         cluster.assertClientsContinue(1, "app");

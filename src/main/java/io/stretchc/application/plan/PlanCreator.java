@@ -276,7 +276,11 @@ public final class PlanCreator {
         PlanInput input = outcome.input();
         return reportStages(
                 StagedPlan.ofCluster(
-                        input.topology().backbone().name(), input.source(), stages.list(), stages.leftOut()),
+                        input.topology().backbone().name(),
+                        input.source(),
+                        stages.list(),
+                        /* onlyUpgrades= */ !goal.reachesTopology(),
+                        stages.leftOut()),
                 outcome.topology());
     }
 

@@ -80,7 +80,8 @@ final class StagePlanning implements StageSequence.Planning {
         StageSequence sequence = goal.hasStages()
                 ? StageSequence.of(input, first, this)
                 : new StageSequence(Stages.of(first).list(), null);
-        if (sequence.stages().isEmpty()) {
+        // What precedes an upgrade is of no use without it.
+        if (sequence.stages().isEmpty() || (sequence.refusal() != null && !goal.reachesTopology())) {
             return Stages.of(Objects.requireNonNullElse(sequence.refusal(), first));
         }
         if (goal.reachesTopology() && sequence.refusal() == null) {

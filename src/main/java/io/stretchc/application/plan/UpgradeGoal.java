@@ -5,8 +5,10 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Forecast;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,11 +34,16 @@ record UpgradeGoal(Console console, String file, Scenario.Upgrade upgrade, Confi
         // An edit that cannot be made must not keep the operator from ending a failed upgrade.
         boolean hasBegun = forecast.input().snapshot().servers().stream()
                 .anyMatch(server -> server.version().equals(upgrade.to()));
-        return !hasBegun
-                        && change.planPrerequisitesOf(upgrade.to(), topology, forecast)
-                                instanceof PlanResult.Planned first
+        if (hasBegun
+                || !(change.planPrerequisitesOf(upgrade.to(), topology, forecast)
+                        instanceof PlanResult.Planned first)) {
+            return Planner.plan(forecast.input(), upgrade);
+        }
+        return console.siteView() == null
                 ? first
-                : Planner.plan(forecast.input(), upgrade);
+                : new PlanResult.Refused(List.of(Refusal.of(Refusal.Reason.PRECONDITION_UNMET, """
+                        The servers would not work on nats-server %s without an edit of the topology that they do not have yet.
+                        For mirrored clusters, only plain `plan` makes it: `stretchc plan TOPOLOGY`.""", upgrade.to())));
     }
 
     @Override

@@ -135,7 +135,16 @@ public final class ChangePlanner {
             ResolvedTopology target,
             Hosting hosting,
             InstalledState installed) {
-        this(comparison, forecast, target, hosting, installed, IntermediateServers.after(forecast.plans(), target));
+        this(
+                comparison,
+                forecast,
+                target,
+                hosting,
+                installed,
+                IntermediateServers.after(
+                        forecast.plans(),
+                        RunningStandbys.withStandInsAsServers(
+                                target, forecast.input().snapshot())));
     }
 
     private ChangePlanner(

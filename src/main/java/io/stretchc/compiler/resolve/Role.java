@@ -2,6 +2,7 @@ package io.stretchc.compiler.resolve;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The purpose of a server, which also determines the directory of its configuration. */
 public enum Role {
@@ -31,5 +32,10 @@ public enum Role {
     /** Returns the directory for configurations of this role, below that of the cluster. */
     public String directory() {
         return title() + "s";
+    }
+
+    /** Returns whether servers of one name with these roles are two. Only a stand-in shares its name with another server. */
+    public boolean differsFrom(@Nullable Role other) {
+        return (this == STAND_IN) != (other == STAND_IN);
     }
 }

@@ -43,8 +43,8 @@ record ServerPod(KubernetesSite site, ServerLocation location) {
 
     /** A replacement and a regular server count as the same. Undeclared servers are found in the Secrets. */
     static ServerPod of(ServerName name, Role role, KubernetesHosts hosts) throws HostException {
-        Predicate<ServerPod> matches = server -> server.location.server().equals(name)
-                && (server.location.role() == Role.STAND_IN) == (role == Role.STAND_IN);
+        Predicate<ServerPod> matches = server ->
+                server.location.server().equals(name) && !server.location.role().differsFrom(role);
         return hosts.sites().stream()
                 .flatMap(site -> site.servers().stream().map(server -> new ServerPod(site, server.location())))
                 .filter(matches)

@@ -20,7 +20,7 @@ record ServerLocator(SshHosts hosts, Plan plan) {
         Stream<ServerLocation> leaving = plan.scenario().former().stream()
                 .map(former -> new ServerLocation(former.server(), former.role(), former.host()));
         Predicate<ServerLocation> matches =
-                server -> server.server().equals(name) && (server.role() == Role.STAND_IN) == (role == Role.STAND_IN);
+                server -> server.server().equals(name) && !server.role().differsFrom(role);
         return Stream.concat(hosts.servers().stream().map(CompiledServer::location), leaving)
                 .filter(matches)
                 .findFirst()

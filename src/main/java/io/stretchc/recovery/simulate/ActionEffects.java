@@ -516,7 +516,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
 
     private @Nullable Node findJetStreamServer(ServerName name, Role role) {
         Node node = world.nodes().get(name);
-        return node == null || node.role() != role || node.state() == State.DISABLED ? null : node;
+        return node == null || node.role().differsFrom(role) || node.state() == State.DISABLED ? null : node;
     }
 
     private Outcome restart(Node before, Node after) {

@@ -91,13 +91,17 @@ public record Forecast(PlanInput input, ClusterSnapshot observed, List<Plan> pla
         return actions().noneMatch(action -> action.is(Trait.NEEDS_DRIVER) || action.changesOnlyHosts());
     }
 
-    /** Returns the cluster with the tags that its servers were seen with, which their digests cover. */
+    /** Returns the cluster with the tags that its servers were seen with, which their digests cover. One that is yet to start has none. */
     public ClusterSnapshot withObservedTags(ClusterSnapshot snapshot) {
         if (plans.isEmpty()) {
             return snapshot;
         }
+        Set<ServerName> started = actions()
+                .flatMap(action -> Stream.ofNullable(action.startedServer()))
+                .collect(Collectors.toSet());
         List<ServerState> servers = snapshot.servers().stream()
                 .map(server -> observed.server(server.name())
+                        .filter(seen -> !started.contains(seen.name()))
                         .map(seen -> server.withTags(seen.tags()))
                         .orElse(server))
                 .toList();

@@ -101,8 +101,9 @@ final class SnapshotForecast {
     /** Nothing is known of what a server will report, so it gets the times of one that runs, and no settings. */
     private ServerState.Live ofNewProcess(ServerState modelled) {
         ServerState.Live other = before.ownClusterServers().get(0).live();
+        // With the ID that a simulated start gives it, a later stage could not tell that it has restarted.
         return new ServerState.Live(
-                modelled.live().id(),
+                modelled.live().id() + "-forecast",
                 other.started(),
                 /* configDigest= */ null,
                 other.configLoadTime(),

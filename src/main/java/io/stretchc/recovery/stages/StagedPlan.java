@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param roles the roles that the sites had recorded; null if the reachable sites had none
  * @param lostSite the site whose loss the operator must attest; null if there is none
  * @param consumersAtRisk those whose positions a switchover cannot copy, as {@code ACCOUNT/STREAM/CONSUMER}
- * @param defersChanges whether the plan of a site was refused, so that its changes need another plan
+ * @param defersChanges whether the plan of a site was refused, so that its changes need another plan; for one
+ *     cluster, whether the operator has asked only for an upgrade
  * @param leftOut what the stages of one cluster cannot do; null if they do everything
  */
 public record StagedPlan(
@@ -75,7 +76,7 @@ public record StagedPlan(
 
     /** Creates the plan for one cluster. */
     public static StagedPlan ofCluster(
-            String cluster, Plan.Source topology, List<Stage> stages, @Nullable LeftOut leftOut) {
+            String cluster, Plan.Source topology, List<Stage> stages, boolean onlyUpgrades, @Nullable LeftOut leftOut) {
         return new StagedPlan(
                 Operation.CONVERGE,
                 cluster,
@@ -86,7 +87,7 @@ public record StagedPlan(
                 List.of(),
                 stages,
                 List.of(),
-                /* defersChanges= */ false,
+                /* defersChanges= */ onlyUpgrades,
                 leftOut);
     }
 
@@ -186,11 +187,19 @@ public record StagedPlan(
                         .allMatch(StagedPlan::deploysTopology);
     }
 
-    /** Returns whether the plan is a direct upgrade, and has no other stage. */
+    /** Returns whether the plan has only an upgrade, with what must precede and follow it. */
     public boolean onlyUpgrades() {
-        return !isEmpty()
-                && stages.stream()
-                        .allMatch(stage -> stage.plan() != null && stage.plan().scenario() instanceof Scenario.Upgrade);
+        return !isMirrored()
+                && defersChanges
+                && plans().stream().anyMatch(plan -> plan.scenario() instanceof Scenario.Upgrade);
+    }
+
+    /** Returns the upgrade of a plan that has one. */
+    public Plan upgrade() {
+        return plans().stream()
+                .filter(plan -> plan.scenario() instanceof Scenario.Upgrade)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static boolean deploysTopology(List<Stage> ofSite) {
@@ -214,7 +223,7 @@ public record StagedPlan(
         String primary = finalRoles().map(last -> last.primary().text()).orElse("");
         return switch (operation) {
             case CONVERGE ->
-                (onlyUpgrades() ? stages.get(0).title() : "Apply the topology to the cluster") + ", in " + stages.size()
+                (onlyUpgrades() ? upgrade().title() : "Apply the topology to the cluster") + ", in " + stages.size()
                         + " stages";
             case CHANGE -> "Change the mirrored clusters to match the topology";
             case SWITCHOVER -> "Switch over to site " + primary;

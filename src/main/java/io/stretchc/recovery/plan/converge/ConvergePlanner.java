@@ -147,6 +147,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             for (ServerName server : Lists.without(context.reachableMembers(), findLeavingMembers(context, change))) {
                 hosts.put(server, context.tagsOf(server));
             }
+            context.reachableArbiters().stream().filter(change::changes).forEach(hosts::remove);
         }
         context.cluster().voters().stream()
                 .filter(model ->
