@@ -13,10 +13,11 @@ final class KubernetesRoutePasswordIT extends OnKubernetes {
         operator.edit("  cluster: { cert_file", "# cluster: { cert_file");
         operator.edit("name: PROD,", "name: PROD, " + RotationWithReplacement.ROUTES + ",");
         setRoutePassword(RotationWithReplacement.OLD_PASSWORD);
+        operator.edit("name: ORDERS,", "name: ORDERS, deny_delete: true,");
         deploy();
 
         setRoutePassword(RotationWithReplacement.NEW_PASSWORD);
-        operator.edit("name: ORDERS,", "name: SALES, renamed_from: ORDERS,");
+        operator.edit("deny_delete: true", "deny_delete: false");
         new RotationWithReplacement(operator, writer, "PROD", KubernetesOperator.HOSTS).apply();
     }
 

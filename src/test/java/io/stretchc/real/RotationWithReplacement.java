@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One plan gives the routes a new password and renames the stream ORDERS, while a client writes. Its {@code apply} is killed
+ * One plan gives the routes a new password and replaces the stream ORDERS under its name, while a client writes. Its {@code apply} is killed
  * while the servers require different passwords.
  *
  * @param hosts those of the servers, in the order of the topology
@@ -23,10 +23,11 @@ record RotationWithReplacement(Operator operator, OrdersWriter writer, String cl
     private static final String USER = "route";
     private static final int ROUTE_PORT = 6222;
 
-    /** Runs the change. The variable must have the new password, and the stream its new name SALES. */
+    /** Runs the change. The variable must have the new password, and the stream a setting that no update gives it. */
     void apply() throws IOException, InterruptedException {
         CommandRun plan = operator.tryPlan();
         assertThat(plan.code()).as("%s", plan).isZero();
+        assertThat(PlanFiles.countReplacements(operator.file(Operator.PLAN))).isOne();
         List<RoutePort> ports = hosts.stream()
                 .map(host -> new RoutePort(operator, host, ROUTE_PORT))
                 .toList();
@@ -47,7 +48,7 @@ record RotationWithReplacement(Operator operator, OrdersWriter writer, String cl
 
         ports.forEach(port -> port.assertRequires(cluster, USER, NEW_PASSWORD, OLD_PASSWORD));
         writer.awaitWrites();
-        writer.assertAcknowledgedMessagesAreIn(List.of("SALES"));
+        writer.assertAcknowledgedMessagesAreIn(List.of("ORDERS"));
         operator.assertNoChanges();
         operator.assertFilesHaveNoSecrets();
     }

@@ -19,12 +19,13 @@ final class SshRoutePasswordIT extends OnSystemdHosts {
         operator.edit("  cluster: { cert_file", "  # cluster: { cert_file");
         operator.edit("  domain: hub\n", "  domain: hub\n  " + RotationWithReplacement.ROUTES + "\n");
         operator.environment.put(RotationWithReplacement.VARIABLE, RotationWithReplacement.OLD_PASSWORD);
+        operator.edit("  - name: ORDERS\n", "  - name: ORDERS\n    deny_delete: true\n");
         operator.planAndApply();
         try (var writer = new OrdersWriter(operator, HOSTS, hosts::onOperatorMachine)) {
             writer.awaitWrites();
 
             operator.environment.put(RotationWithReplacement.VARIABLE, RotationWithReplacement.NEW_PASSWORD);
-            operator.edit("  - name: ORDERS\n", "  - name: SALES\n    renamed_from: ORDERS\n");
+            operator.edit("deny_delete: true", "deny_delete: false");
             new RotationWithReplacement(operator, writer, "STRETCH", HOSTS).apply();
         }
     }
