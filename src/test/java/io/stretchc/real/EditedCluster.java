@@ -116,9 +116,10 @@ final class EditedCluster extends Operator implements AutoCloseable {
                         ? "\"num_replicas\":3"
                         : "\"placement\":{\"tags\":[\"unique:%s\"]}".formatted(stream.substring("ON_".length())));
         await().until(() -> createConsumer(stream, "reader").has("created"));
-        for (int count = 0; count < 30; count++) {
-            assertThat(request(stream, "text").has("seq")).isTrue();
-        }
+        // Just after the start, the route of the account may still be missing, although that of the API is up.
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> request(stream, "text").path("seq").asLong() >= 30);
         for (int count = 0; count < 10; count++) {
             await().pollDelay(Duration.ZERO).until(() -> acknowledgeNext(stream));
         }
