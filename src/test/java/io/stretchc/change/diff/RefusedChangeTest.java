@@ -60,6 +60,8 @@ final class RefusedChangeTest {
             A, deny_delete: true            | A                                        | state the new value
             A, retention: workqueue         | A                                        |
             A, retention: interest          | B, renamed_from: A                       |
+            A, consumer_limits: { max_ack_pending: 500 } | B, renamed_from: A | applies its `max_ack_pending`
+            A, retention: workqueue, duplicate_window: 1h | B, renamed_from: A | at most 5 minutes
             A, retention: workqueue, consumers: [{ name: c, inactive_threshold: 1h }] | B, renamed_from: A | if that expired
             A, retention: workqueue, consumers: [{ name: c, replicas: 1 }] | A, retention: interest | as many replicas
             A, retention: workqueue, max_msgs: 500 | B, renamed_from: A                | would then discard pending ones

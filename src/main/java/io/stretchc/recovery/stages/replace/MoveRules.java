@@ -43,7 +43,7 @@ record MoveRules(ResolvedTopology topology, Collection<StreamState> existing, Se
                 .findFirst()
                 .map(other -> new Obstacle(
                         Messages.format("its subjects overlap those of stream `%s`", StreamId.of(other)),
-                        "Change the subjects of one of the two streams first."));
+                        "Change the subjects of one of the two streams with `nats stream edit`."));
     }
 
     private Optional<Obstacle> findTakenName(PendingReplacement pending) {

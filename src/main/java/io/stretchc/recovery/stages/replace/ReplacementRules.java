@@ -35,6 +35,9 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
 
     private static final String REVERT = "Revert the change in the topology. " + BY_HAND;
 
+    private static final String REMOVE_CONSUMER_LIMITS =
+            "Remove its `consumer_limits` with `nats stream edit`. The plan sets the declared ones afterwards.";
+
     /** A mirror cannot have these settings, or would not get what they store. */
     private static final List<String> NOT_COPIED =
             List.of("mirror", "sources", "sealed", "first_seq", "allow_msg_counter", "allow_msg_schedules");
@@ -190,14 +193,18 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
                     "its publishers get no acknowledgements, and would lose messages while it is parked", REVERT);
         }
         if (settings.get("consumer_limits").path("inactive_threshold").asLong() > 0) {
+            return obstacle("the copies of its consumers would expire while they are paused", REMOVE_CONSUMER_LIMITS);
+        }
+        if (settings.get("consumer_limits").path("max_ack_pending").asLong() > 0) {
             return obstacle(
-                    "the copies of its consumers would expire while they are paused",
-                    "Remove `consumer_limits.inactive_threshold` first.");
+                    "nats-server applies its `max_ack_pending` to the consumer of a copy, and then rejects that",
+                    REMOVE_CONSUMER_LIMITS);
         }
         if (config.subjects().stream()
                 .anyMatch(subject ->
                         Subjects.hasWildcard(subject) && Subjects.overlap(subject, StreamForms.parkedSubject("*")))) {
-            return obstacle("its subjects include those of parked streams", "Narrow its subjects first.");
+            return obstacle(
+                    "its subjects include those of parked streams", "Narrow its subjects with `nats stream edit`.");
         }
         if (!pending.replacement().usesMirror()) {
             return Optional.empty();
@@ -233,7 +240,7 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
                         config.json(), pending.replacement().changes())
                 .stream()
                 .findFirst()
-                .map(conflict -> new Obstacle(conflict, "Change that other setting first."));
+                .map(conflict -> new Obstacle(conflict, "Change that other setting with `nats stream edit`."));
     }
 
     /** A stream in another account names its origin without the account, so the name alone counts there. */
