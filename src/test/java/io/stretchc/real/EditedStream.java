@@ -80,6 +80,12 @@ record EditedStream(Form before, Form after) {
                         before.retention(),
                         duplicateWindow().toNanos());
         await().until(() -> cluster.servers.api("STREAM.CREATE." + name, config).has("created"));
+        // A repeated creation succeeds before the first election has ended (2.12.15).
+        await().until(() -> !cluster.servers
+                .api("STREAM.INFO." + name, "")
+                .at("/cluster/leader")
+                .asText()
+                .isEmpty());
         createConsumer(client, "reader", "old");
         createConsumer(client, "worker", "new");
         for (int number = 1; number <= HISTORY; number++) {
