@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Runs {@code kubectl} for one namespace. It brings the contexts and login plug-ins of the operator. Timeouts apply to
@@ -88,13 +89,28 @@ record Kubectl(KubectlProcess process, Target target) {
         return parseObjects(run(List.of("get", kinds, "--all-namespaces", "--output=json"), "", READ_TIMEOUT));
     }
 
-    /** Lists the kinds of resources of all API groups, as {@code NAME.GROUP}. Every cluster has some. */
-    List<String> listResourceKinds() throws HostException {
-        String output = run(List.of("api-resources", "--output=name"), "", READ_TIMEOUT);
-        if (output.isBlank()) {
-            throw missingOutput("api-resources");
+    /**
+     * Lists the kinds of resources of one API group; none if it is not installed. {@code api-resources} would fail while any
+     * other group, such as that of the metrics, is unavailable.
+     */
+    List<String> listResourceKinds(String group) throws HostException {
+        JsonNode groups = getRaw("/apis").path("groups");
+        var kinds = new TreeSet<String>();
+        for (JsonNode found : groups) {
+            if (found.path("name").asText().equals(group)) {
+                for (JsonNode version : found.path("versions")) {
+                    getRaw("/apis/" + version.path("groupVersion").asText())
+                            .path("resources")
+                            .forEach(resource -> kinds.add(resource.path("name").asText()));
+                }
+            }
         }
-        return output.lines().toList();
+        return List.copyOf(kinds);
+    }
+
+    private JsonNode getRaw(String path) throws HostException {
+        return parseObjects(run(List.of("get", "--raw", path), "", READ_TIMEOUT))
+                .get(0);
     }
 
     private List<JsonNode> parseObjects(String output) throws HostException {

@@ -44,8 +44,9 @@ public final class NackCheck {
 
     /** Returns the conflict and its remedy; empty if there is none. */
     public Optional<String> findConflict(List<Action> actions) throws HostException {
-        List<String> installed = kubectl.listResourceKinds().stream()
-                .filter(name -> RESOURCES.stream().anyMatch(kind -> name.equals(kind + "." + API_GROUP)))
+        List<String> installed = kubectl.listResourceKinds(API_GROUP).stream()
+                .filter(RESOURCES::contains)
+                .map(kind -> kind + "." + API_GROUP)
                 .toList();
         if (installed.isEmpty()) {
             return Optional.empty();

@@ -50,7 +50,7 @@ class KubectlTest {
 
         assertThatThrownBy(() -> kubectl.find("pod/a")).isInstanceOf(HostException.class);
         assertThatThrownBy(() -> kubectl.listEverywhere("deployments")).isInstanceOf(HostException.class);
-        assertThatThrownBy(kubectl::listResourceKinds).isInstanceOf(HostException.class);
+        assertThatThrownBy(() -> kubectl.listResourceKinds("apps")).isInstanceOf(HostException.class);
     }
 
     @Test

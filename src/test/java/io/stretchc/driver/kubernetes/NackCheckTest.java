@@ -48,8 +48,14 @@ class NackCheckTest {
     }
 
     private static String respond(List<String> command, String streams) {
-        if (command.contains("api-resources")) {
-            return "streams.jetstream.nats.io\n";
+        if (command.contains("/apis")) {
+            return """
+                    {"groups":[{"name":"metrics.k8s.io","versions":[{"groupVersion":"metrics.k8s.io/v1beta1"}]},
+                     {"name":"jetstream.nats.io","versions":[{"groupVersion":"jetstream.nats.io/v1beta2"}]}]}""";
+        }
+        if (command.contains("--raw")) {
+            assertThat(command).contains("/apis/jetstream.nats.io/v1beta2");
+            return "{\"resources\":[{\"name\":\"streams\"},{\"name\":\"streams/status\"}]}";
         }
         return command.contains("deployments") ? DEPLOYMENTS : streams;
     }
