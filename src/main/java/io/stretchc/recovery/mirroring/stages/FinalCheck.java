@@ -1,7 +1,6 @@
 package io.stretchc.recovery.mirroring.stages;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -60,7 +60,7 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
             return new Verification(
                     observations.lastSeen(), List.of()); // It only starts servers, and has no roles to check.
         }
-        warnOfUnpromoted();
+
         List<StreamId> leftOut = findLeftOutWithoutLeader();
         if (!leftOut.isEmpty()) {
             warnings.accept(Messages.format(
@@ -82,7 +82,9 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
             Duration patience = unmet.stream().anyMatch(Unmet::canPass) ? PATIENCE : PATIENCE_WITH_DRIFT;
             if (unmet.isEmpty() || clock.nanos() - progressNanos > patience.toNanos()) {
                 return new Verification(
-                        observations.lastSeen(), unmet.stream().map(Unmet::text).toList());
+                        observations.lastSeen(),
+                        Stream.concat(unmet.stream().map(Unmet::text), describeUnpromoted().stream())
+                                .toList());
             }
             setup.listener().waits(unmet.get(0).text());
             StageRun.pause(clock, POLL_INTERVAL);
@@ -138,14 +140,14 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
                 .toList();
     }
 
-    private void warnOfUnpromoted() {
+    /** A stream that had no leader may only have had an election, so the failover is not complete without it. */
+    private Optional<String> describeUnpromoted() {
         List<StreamId> unpromoted = findUnpromoted();
-        SiteName lost = setup.plan().lostSite();
-        if (lost != null && !unpromoted.isEmpty()) {
-            warnings.accept(Messages.format(
-                    "%s [was|were] not promoted, for lack of a leader. When there is one, run %s.",
-                    unpromoted, SuggestedCommands.plan("--lost", List.of(lost))));
-        }
+        return Optional.ofNullable(setup.plan().lostSite())
+                .filter(lost -> !unpromoted.isEmpty())
+                .map(lost -> Messages.format(
+                        "%s [rejects|reject] writes: [it|they] had no leader when the plan was created. To open [it|them], run %s.",
+                        unpromoted, SuggestedCommands.plan("--lost", List.of(lost))));
     }
 
     private boolean isViolation(MirroringProblem problem) {

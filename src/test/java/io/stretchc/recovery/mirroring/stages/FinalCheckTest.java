@@ -77,14 +77,12 @@ class FinalCheckTest {
     }
 
     @Test
-    void streamThatThePlanLeavesOutIsOnlyAWarning() throws StretchcException {
+    void aFailoverThatLeavesAStreamClosedFails() throws StretchcException {
         ModelOperator operator = Situation.FAILOVER.arrange();
         operator.sites.leaderless.add(SETTINGS);
         var apply = new ModelApply(operator, operator.planWithout(EAST));
 
-        assertThat(apply.run()).isEmpty();
-
-        assertThat(apply.coordinator.warnings()).singleElement().asString().contains("OPS/KV_SETTINGS", "--lost east");
+        assertThat(apply.run()).singleElement().asString().contains("OPS/KV_SETTINGS", "--lost east");
     }
 
     @Test
