@@ -45,6 +45,14 @@ public enum Capability {
         };
     }
 
+    /** Returns whether commands would start a server that needs an empty store on whatever store it has. */
+    public static boolean needsEmptyStoreConfirmation(Action action, Lifecycle lifecycle) {
+        return lifecycle.kind() == Lifecycle.Kind.COMMAND
+                && action.needsEmptyStore()
+                && lifecycle.setAside().isEmpty()
+                && declaredBy(lifecycle).containsAll(requiredBy(action));
+    }
+
     /** Returns the capabilities without which an action is a manual step. */
     public static Set<Capability> requiredBy(Action action) {
         boolean restarts = action.restartedServer() != null;

@@ -149,8 +149,7 @@ public record CommandDriver(
 
     /** Returns whether the commands would start a server that needs an empty store on whatever store it has. */
     public boolean needsEmptyStoreConfirmation(Action action) {
-        return action.needsEmptyStore()
-                && lifecycle.setAside().isEmpty()
+        return Capability.needsEmptyStoreConfirmation(action, lifecycle)
                 && findManualReason(action).isEmpty();
     }
 

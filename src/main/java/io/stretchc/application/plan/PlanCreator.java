@@ -480,6 +480,20 @@ public final class PlanCreator {
         }
     }
 
+    private void mentionEmptyStores(List<Plan> plans, Lifecycle lifecycle) {
+        List<ServerName> servers = plans.stream()
+                .flatMap(plan -> plan.steps().stream().map(Step::action))
+                .filter(action -> Capability.needsEmptyStoreConfirmation(action, lifecycle))
+                .flatMap(action -> Stream.ofNullable(action.startedServer()))
+                .distinct()
+                .toList();
+        if (!servers.isEmpty()) {
+            console.say(Messages.format("""
+                    `lifecycle` has no `set_aside` command, so check that %s [starts|start] with an empty store. Without a
+                    terminal, `apply` then needs `--stores-empty`.""", servers));
+        }
+    }
+
     private ExitCode reportPlan(Plan plan, LiveTopology topology) throws IOException {
         PlanCodec.Encoded encoded = codec.encode(plan);
         ExitCode success = request.detailedExitCode() ? ExitCode.DIFFERENT : ExitCode.OK;
@@ -509,6 +523,7 @@ public final class PlanCreator {
     private void mentionNeeds(List<Plan> plans, List<StreamReplacement> replacements, LiveTopology topology) {
         if (topology.localCluster().isEmpty()) {
             mentionManualSteps(plans, topology.topology().source().lifecycle());
+            mentionEmptyStores(plans, topology.topology().source().lifecycle());
             console.say(RequiredCredentials.describe(plans, replacements, topology.topology()));
         }
     }
