@@ -219,7 +219,7 @@ final class ReplicaRoom {
         return Optional.of(Refusal.of(Reason.SERVER_LIMIT, """
                 A change of stream `%s` would be rejected, because too few servers have room for it: %s.
 
-                Raise these limits in the topology, or add servers. Or delete unused streams and
+                Raise these limits in the topology, or add servers, and run plain `plan`. Or delete unused streams and
                 consumers.""", id, String.join("; ", shortages)));
     }
 
