@@ -3,6 +3,7 @@ package io.stretchc.recovery.steps;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.Inline;
 import io.stretchc.platform.text.StreamPath;
@@ -21,6 +22,11 @@ public record StreamId(
     /** Returns the id of an observed stream. */
     public static StreamId of(StreamState stream) {
         return new StreamId(stream.account(), stream.name());
+    }
+
+    /** Returns whether it is the stream of a key-value bucket or of an object store. */
+    public boolean isBucket() {
+        return !new StreamName(name).bucketSubjects().isEmpty();
     }
 
     /** Returns {@code ACCOUNT/STREAM}, as the command line names a stream. */

@@ -531,6 +531,18 @@ final class SmallSuperClustersTest {
                 .containsSubsequence(ClusterAction.AttestLost.class, ParkStream.class, StreamAction.EditStream.class)
                 .doesNotContain(DeleteStream.class);
         assertThat(plan.losses()).extracting(LossEntry::id).containsExactly(origin);
+        assertThat(plan.losses().get(0).reason()).contains("repeat the messages");
+    }
+
+    @Test
+    void aMirrorDoesNotReplaceABucket() {
+        PlanResult result =
+                planTakingSubjects(SmallSuperCluster.of("2.12.15", 3, 3, 3), new StreamId("APP", "KV_A"), "KV_A");
+
+        assertThat(((PlanResult.Refused) result).reasons())
+                .singleElement()
+                .asString()
+                .contains("stale values");
     }
 
     @Test

@@ -81,7 +81,7 @@ record OfflineStreams(PlanningContext context, Scenario scenario, List<Step> ste
 
     private String describeReplacement(StreamId origin) {
         return context.streams(stream -> stream.mirrors(origin))
-                .filter(mirror -> ServerFact.MIRRORS_PROMOTED.isTrueFor(context.version()))
+                .filter(mirror -> ServerFact.MIRRORS_PROMOTED.isTrueFor(context.version()) && !origin.isBucket())
                 .findFirst()
                 .map(mirror -> " " + Messages.format("""
                         To accept writes again before that, remove it from the topology, declare its subjects instead

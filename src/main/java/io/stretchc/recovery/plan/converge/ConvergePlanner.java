@@ -197,6 +197,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         checkStandInsAreAccountedFor();
         checkRunningServersAreMembers();
         checkRetirementStandsAlone();
+        replacedOrigins.findRefusals().forEach(findings::addRefusal);
         Lists.concat(change.reload(), change.reroute()).forEach(this::checkReloadCanBeVerified);
         if (findings.hasRefusals()) {
             return; // Further refusals could be mere consequences.

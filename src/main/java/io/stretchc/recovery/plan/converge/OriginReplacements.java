@@ -8,6 +8,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -63,6 +64,18 @@ final class OriginReplacements {
         return replacements.stream().map(Replacement::origin).collect(Collectors.toSet());
     }
 
+    /** Refuses to replace a bucket, whose clients would write to the replacement, and read from the origin once it returns. */
+    List<Refusal> findRefusals() {
+        return replacements.stream()
+                .map(Replacement::origin)
+                .filter(StreamId::isBucket)
+                .map(origin -> Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                        Clients would read stale values if another stream took the subjects of `%s`. They write to a bucket by
+                        its subjects, but read it by the name of its stream.
+                        Keep the mirror in the topology until the cluster of the bucket returns.""", origin))
+                .toList();
+    }
+
     /** Adds the operator's confirmation that the origins are down, if any is replaced. It must follow the first check. */
     void addAttestations(PlanBuilder steps) {
         if (replacements.isEmpty()) {
@@ -102,7 +115,8 @@ final class OriginReplacements {
                     mirror.lastSequence(),
                     Messages.format("""
                     Its mirror `%s` has the messages up to sequence %s. Later ones stay in the parked stream, which
-                    is offline until its cluster returns. So do its consumers: create them again on the replacement.""", mirror.id(), mirror.lastSequence())));
+                    is offline until its cluster returns. So do its consumers: create them again on the replacement. They then
+                    repeat the messages that were already processed, also the finished jobs of a work queue.""", mirror.id(), mirror.lastSequence())));
         }
     }
 }

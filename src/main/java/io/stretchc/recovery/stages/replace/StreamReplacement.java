@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.HiddenStream;
-import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -82,7 +81,7 @@ public record StreamReplacement(
     }
 
     public boolean isBucket() {
-        return !new StreamName(stream.name()).bucketSubjects().isEmpty();
+        return stream.isBucket();
     }
 
     /**
