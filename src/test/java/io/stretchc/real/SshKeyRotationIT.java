@@ -5,17 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Hosts with systemd get a new encryption key from one plan. */
+/** Hosts with systemd get a new encryption key, or a new store directory, from one plan. */
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
 final class SshKeyRotationIT extends OnSystemdHosts {
     private static final List<String> HOSTS = List.of("h1", "h2", "h3", "h4");
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"OLD_KEY, NEW_KEY", "/var/lib/nats/, /srv/nats/"})
     @Tag("long")
-    void onePlanChangesTheKey() throws Exception {
+    void onePlanRefillsTheServers(String before, String after) throws Exception {
         SystemdHosts hosts = bootHosts(HOSTS.size());
         SshOperator operator = createOperator(hosts, 2, "2.15.4");
         operator.edit("\ndefaults:\n", "\ndefaults:\n  extra: { jetstream: { key: { env: OLD_KEY } } }\n");
@@ -25,8 +27,8 @@ final class SshKeyRotationIT extends OnSystemdHosts {
             writer.awaitWrites();
 
             operator.environment.put("NEW_KEY", "link-Secret-2");
-            operator.environment.remove("OLD_KEY");
-            operator.edit("OLD_KEY", "NEW_KEY");
+            operator.environment.remove(before);
+            operator.edit(before, after);
             assertThat(operator.planAndApply().irreversible()).isNotEmpty();
 
             writer.awaitWrites();
