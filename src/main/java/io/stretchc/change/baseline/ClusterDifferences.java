@@ -68,6 +68,11 @@ record ClusterDifferences(
     }
 
     ResolvedTopology asItRuns(ResolvedTopology topology) {
+        return asItRuns(topology, snapshot);
+    }
+
+    /** Returns a topology with the replacements and the stand-ins that run in place of its servers. */
+    static ResolvedTopology asItRuns(ResolvedTopology topology, ClusterSnapshot snapshot) {
         return RunningStandbys.withStandInsAsServers(
                 ReplacementResolver.of(topology, snapshot).topology(), snapshot);
     }

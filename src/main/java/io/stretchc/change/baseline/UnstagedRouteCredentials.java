@@ -4,7 +4,6 @@ import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.checks.UnseenSettings;
-import io.stretchc.cluster.status.membership.ReplacementResolver;
 import io.stretchc.cluster.status.membership.RunningStandbys;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.conf.Fingerprints;
@@ -120,8 +119,7 @@ public final class UnstagedRouteCredentials {
     }
 
     private ResolvedTopology asItRuns(PreviousConfiguration.ClaimedTopology claimed) {
-        return RunningStandbys.withStandInsAsServers(
-                ReplacementResolver.of(claimed.topology(), snapshot).topology(), snapshot);
+        return ClusterDifferences.asItRuns(claimed.topology(), snapshot);
     }
 
     private Optional<String> findVariable() {

@@ -95,6 +95,10 @@ record Kubectl(KubectlProcess process, Target target) {
      */
     List<String> listResourceKinds(String group) throws HostException {
         JsonNode groups = getRaw("/apis").path("groups");
+        if (groups.isEmpty()) {
+            throw new HostException(
+                    describe("get", "--raw", "/apis") + " listed no API group. Check its wrappers and plug-ins.");
+        }
         var kinds = new TreeSet<String>();
         for (JsonNode found : groups) {
             if (found.path("name").asText().equals(group)) {

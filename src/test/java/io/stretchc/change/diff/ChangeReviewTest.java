@@ -24,6 +24,7 @@ class ChangeReviewTest {
             max_age: 30d  | max_age: 30s     | message-deletion
             replicas: 3   | replicas: 1      | stream-tolerance
             name: STRETCH | name: OTHER      | cluster-name
+            name: SYS     | name: OTHER      | streams-at-risk
             name: foo     | name: bar        | refused
             name: us_3    | name: us_9       | refused
             max_age: 30d  | storage: memory  | refused

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.driver.HostException;
+import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.KubernetesSettings.Target;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessResult.Ending;
@@ -42,6 +43,15 @@ class KubectlTest {
     @ValueSource(strings = {NO_POD, "The connection to the server was refused", ""})
     void objectsAreNotAbsentUnlessTheApiSaysSoOfEach(String errors) {
         assertThatThrownBy(() -> failingWith(errors).get(OBJECTS)).isInstanceOf(HostException.class);
+    }
+
+    @Test
+    void aReplyWithoutApiGroupsDoesNotShowThatOneIsAbsent() {
+        var kubectl = new Kubectl(
+                (command, input, timeout) -> new ProcessResult(ProcessResult.Ending.EXITED, 0, "{}", ""),
+                KubernetesSettings.Target.CURRENT);
+
+        assertThatThrownBy(() -> kubectl.listResourceKinds("apps")).isInstanceOf(HostException.class);
     }
 
     @Test
