@@ -134,7 +134,7 @@ public record CommandDriver(
     @Override
     public Outcome start(StartServer action) {
         if (!needsEmptyStoreConfirmation(action)) {
-            return execute(action, () -> manualDriver.start(action));
+            return runStartCommands(action);
         }
         ServerModel model = findServer(action.server(), action.role()).orElseThrow();
         if (!emptyStores.confirms(action, model)) {
@@ -143,8 +143,16 @@ public record CommandDriver(
                     the store if it contains files, then pass `--stores-empty`.""", model.name(), model.storeDir(), model.host()));
         }
         return withRemark(
-                execute(action, () -> manualDriver.start(action)),
+                runStartCommands(action),
                 "The operator confirmed that the store is empty; stretchc did not verify it.");
+    }
+
+    /** The commands may need no compiled file on this machine. A later step waits if the stand-in then lacks its ban. */
+    private Outcome runStartCommands(StartServer action) {
+        return execute(
+                action,
+                () -> manualDriver.start(action),
+                file -> Files.exists(file) ? ServerFile.updateCampaignBan(file, action) : new Outcome.Acted(""));
     }
 
     /** Returns whether the commands would start a server that needs an empty store on whatever store it has. */
@@ -189,7 +197,11 @@ public record CommandDriver(
     @Override
     public Outcome retag(RetagServer action) {
         return execute(
-                action, () -> manualDriver.retag(action), file -> writeTags(file, action.server(), action.tags()));
+                action,
+                () -> manualDriver.retag(action),
+                file -> action.liftsBan()
+                        ? ServerFile.updateCampaignBan(file, action)
+                        : writeTags(file, action.server(), action.tags()));
     }
 
     @Override
@@ -334,6 +346,11 @@ public record CommandDriver(
                 && !action.role().votesOnly();
         if (startsDataServer && capabilities().contains(Capability.INSTALL)) {
             needed.add(Capability.INSTALL);
+        }
+        boolean startsWithBan =
+                action.campaignBan().filter(groups -> !groups.isEmpty()).isPresent();
+        if (startsWithBan && capabilities().contains(Capability.DEPLOY)) {
+            needed.add(Capability.DEPLOY);
         }
         if ((action.needsEmptyStore() && capabilities().contains(Capability.SET_ASIDE_STORE))
                 || action.restartsEmpty()) {

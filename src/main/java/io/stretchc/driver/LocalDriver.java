@@ -125,7 +125,7 @@ public interface LocalDriver extends ServerRuntime {
     /** Writes the tags into the server's file, and keeps what it had for a rollback. */
     static Outcome writeTags(LocalServer server, RetagServer action) throws IOException {
         new ConfigurationHistory(server.configuration()).keep();
-        return ServerFile.retag(server.configuration(), action.server(), action.tags());
+        return ServerFile.retag(server.configuration(), action);
     }
 
     @Override

@@ -154,6 +154,9 @@ public final class ProcessDriver implements LocalDriver {
                         "Server `%s` must start with an empty store, but %s contains files. Rename that directory.",
                         action.server(), server.store()));
             }
+            if (ServerFile.updateCampaignBan(server.configuration(), action) instanceof Outcome.Failed failure) {
+                return failure;
+            }
             Optional<Map<String, String>> inherited = findInheritedVariables(server);
             Launch launch = launchOf(server).with(inherited.orElse(Map.of()));
             Optional<HostProblem> problem = action.blank() ? Optional.empty() : checkStart(server, launch);

@@ -2,6 +2,7 @@ package io.stretchc.driver;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import io.stretchc.compiler.compile.CampaignBan;
 import io.stretchc.compiler.compile.TagsLine;
 import io.stretchc.compiler.files.FileChange;
 import io.stretchc.language.topology.ServerName;
@@ -9,6 +10,7 @@ import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.io.IOException;
@@ -23,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 /** Edits the compiled configuration file of a server. Every change replaces the file atomically. */
 public final class ServerFile {
     private ServerFile() {}
+
+    static Outcome retag(Path file, RetagServer action) {
+        return action.liftsBan() ? updateCampaignBan(file, action) : retag(file, action.server(), action.tags());
+    }
 
     static Outcome retag(Path file, ServerName server, List<String> tags) {
         return edit(
@@ -91,6 +97,24 @@ public final class ServerFile {
             return text.replace(line, "\n");
         }
         return !changesFeatureFlag(action) || text.endsWith(line) ? text : text.stripTrailing() + line;
+    }
+
+    /** Gives the file of a stand-in the ban that the action sets, if it sets one. */
+    public static Outcome updateCampaignBan(Path file, Action action) {
+        return action.campaignBan().isEmpty()
+                ? new Outcome.Acted("")
+                : edit(
+                        file,
+                        Objects.requireNonNull(action.server()),
+                        text -> Optional.of(withCampaignBanOf(action, text)),
+                        "");
+    }
+
+    /** Returns the configuration with the ban that the action sets; unchanged if it sets none. */
+    public static String withCampaignBanOf(Action action, String text) {
+        return action.campaignBan()
+                .map(groups -> CampaignBan.withBan(text, groups))
+                .orElse(text);
     }
 
     private static String withoutTags(String text) {

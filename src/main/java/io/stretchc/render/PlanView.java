@@ -2,6 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.journal.StepState;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StepId;
@@ -44,6 +45,12 @@ public record PlanView(
     public String applyCommand() {
         var command = new StringBuilder("stretchc apply " + ShellWord.quote(file));
         command.append(plan.needsApprovalById() ? " --approve " + Plan.shortId(id) : " --yes");
+        if (plan.allows(ApprovalLimits.Allowance.CONFIRMED_EMPTY_STORES)) {
+            command.append(" --stores-empty");
+        }
+        if (plan.allows(ApprovalLimits.Allowance.CONFIRMED_STORE_BACKUPS)) {
+            command.append(" --copies-made");
+        }
         plan.sitesToAttest().forEach(site -> command.append(" --attest-lost " + ShellWord.quote(site.text())));
         if (!plan.sitesToAttest().isEmpty()) {
             command.append(" --reason \"...\"");

@@ -88,6 +88,7 @@ final class FailoverCluster implements TwoSites {
     private final List<Process> survivors = new ArrayList<>();
     private final List<Process> lostSite = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
+    private List<String> metaLeaders = LOST;
 
     FailoverCluster(Path directory, Path launcher, int firstPort, int streamCount) {
         this(
@@ -115,6 +116,20 @@ final class FailoverCluster implements TwoSites {
         return streams;
     }
 
+    /** Makes the meta leader a server that survives, and that has no replica of a stream. */
+    void keepMetaLeader() {
+        metaLeaders = SURVIVORS.subList(1, SURVIVORS.size());
+    }
+
+    /** Sends a signal to the server that has the surviving replicas. */
+    void signalHolder(String signal) throws IOException, InterruptedException {
+        if (run("signal", "sh", "-c", "kill -" + signal + " " + survivors.get(0).pid())
+                        .waitFor()
+                != 0) {
+            throw new IOException("The server did not get the signal " + signal);
+        }
+    }
+
     /**
      * Starts the servers, and returns whether they formed a meta group. On 2.10.27, a server that starts together with
      * the others sometimes never joins it.
@@ -129,7 +144,7 @@ final class FailoverCluster implements TwoSites {
         }
         Connection system = connect("sys");
         try {
-            soon("the meta leader is in site us").atMost(FORMATION_TIMEOUT).until(() -> moveMetaLeader(system));
+            soon("the meta leader is in its site").atMost(FORMATION_TIMEOUT).until(() -> moveMetaLeader(system));
             return true;
         } catch (ConditionTimeoutException e) {
             return false;
@@ -151,7 +166,7 @@ final class FailoverCluster implements TwoSites {
             threads.shutdownNow();
         }
         Connection system = connect("sys");
-        soon("the meta leader is still in site us").until(() -> moveMetaLeader(system));
+        soon("the meta leader is still in its site").until(() -> moveMetaLeader(system));
     }
 
     /** Gives every stream some consumers, each with one replica. */
@@ -184,8 +199,17 @@ final class FailoverCluster implements TwoSites {
 
     @Override
     public Connection connect(String user) {
+        return connect(user, clientUrl());
+    }
+
+    /** Connects to a survivor that has no replica of a stream. */
+    Connection connectToBystander(String user) {
+        return connect(user, "nats://127.0.0.1:" + (firstPort + 1));
+    }
+
+    private Connection connect(String user, String url) {
         Options options = Options.builder()
-                .server(clientUrl())
+                .server(url)
                 .userInfo(user, PASSWORD)
                 .errorListener(new ErrorListener() {})
                 .build();
@@ -239,15 +263,15 @@ final class FailoverCluster implements TwoSites {
         return run(name, Binaries.of(version).toString(), "-c", configuration.toString());
     }
 
-    /** Returns whether a server of site us leads a complete meta group. Asks any other leader to step down. */
-    private static boolean moveMetaLeader(Connection system) throws InterruptedException {
+    /** Returns whether a wanted server leads a complete meta group. Asks any other leader to step down. */
+    private boolean moveMetaLeader(Connection system) throws InterruptedException {
         Message reply = system.request(
                 "$SYS.REQ.SERVER.PING.JSZ", "{\"leader_only\":true}".getBytes(UTF_8), Duration.ofMillis(200));
         JsonNode meta = parse(reply).path("data").path("meta_cluster");
         if (!isCurrent(meta, SURVIVORS.size() + LOST.size())) {
             return false;
         }
-        if (LOST.contains(meta.path("leader").asText())) {
+        if (metaLeaders.contains(meta.path("leader").asText())) {
             return doSurvivorsCountAllPeers(system);
         }
         request(system, "$JS.API.META.LEADER.STEPDOWN", "");
@@ -299,7 +323,7 @@ final class FailoverCluster implements TwoSites {
         return group.has("leader") && currentFollowers == members - 1;
     }
 
-    private static JsonNode request(Connection connection, String subject, String body) throws InterruptedException {
+    static JsonNode request(Connection connection, String subject, String body) throws InterruptedException {
         return parse(connection.request(subject, body.getBytes(UTF_8), REQUEST_TIMEOUT));
     }
 

@@ -22,7 +22,8 @@ import java.util.function.ToDoubleFunction;
  * Measures for each technique, and for mirrored clusters, how long the loss of a site pauses writes, and stretchc's own share
  * of that. Each run has fresh servers with a {@link BenchLoad}, and {@code plan} starts right after the loss.
  *
- * <p>The properties, with their defaults, are {@code bench.techniques} (all, and {@code mirrored}), {@code bench.runs=5},
+ * <p>The properties, with their defaults, are {@code bench.techniques} (all, {@code mirrored}, and
+ * those that end in {@code -leader-survives}), {@code bench.runs=5},
  * {@code bench.streams=10}, {@code bench.port=20800} (the first of 20) and {@code bench.launcher=stretchc}.
  */
 public final class TechniqueBench {
@@ -51,6 +52,11 @@ public final class TechniqueBench {
      */
     private record Run(double prepared, double writable) {}
 
+    private enum MetaLeader {
+        LOST,
+        SURVIVES
+    }
+
     private interface Trial {
         Run runIn(Path directory)
                 throws IOException, InterruptedException, ExecutionException, QueryFault, JetStreamApiException;
@@ -60,7 +66,15 @@ public final class TechniqueBench {
     public static void main(String[] arguments) throws Exception {
         for (Technique technique : Technique.values()) {
             measureIfSelected(
-                    technique.toString(), versionFor(technique), directory -> runStretched(directory, technique));
+                    technique.toString(),
+                    versionFor(technique),
+                    directory -> runStretched(directory, technique, MetaLeader.LOST));
+            if (technique == Technique.STAND_INS || technique == Technique.RESCUE) {
+                measureIfSelected(
+                        technique + "-leader-survives",
+                        versionFor(technique),
+                        directory -> runStretched(directory, technique, MetaLeader.SURVIVES));
+            }
         }
         measureIfSelected(MIRRORED, MIRRORED_VERSION, TechniqueBench::runMirrored);
     }
@@ -93,12 +107,15 @@ public final class TechniqueBench {
     }
 
     /** A cluster that does not form has nothing to measure; see {@link FailoverCluster#start}. */
-    private static Run runStretched(Path parent, Technique technique)
+    private static Run runStretched(Path parent, Technique technique, MetaLeader metaLeader)
             throws IOException, InterruptedException, ExecutionException, QueryFault, JetStreamApiException {
         for (int attempt = 1; attempt <= FailoverBench.SETUP_ATTEMPTS; attempt++) {
             Path directory = Files.createTempDirectory(parent, "cluster");
             try (var cluster =
                     new FailoverCluster(directory, LAUNCHER, FIRST_PORT, STREAMS, technique, versionFor(technique))) {
+                if (metaLeader == MetaLeader.SURVIVES) {
+                    cluster.keepMetaLeader();
+                }
                 if (cluster.start()) {
                     cluster.createStreams();
                     return failOver(cluster, "--technique " + technique, directory);

@@ -5,6 +5,7 @@ import static io.stretchc.real.MirroredSequence.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.lab.ledger.ContentAudit;
 import io.stretchc.lab.ledger.ContentViolation;
 import io.stretchc.lab.load.CheckedApplications;
@@ -13,6 +14,7 @@ import io.stretchc.lab.load.LedgerFile;
 import io.stretchc.lab.nats.CheckedConnections;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ConnectionSettings;
+import io.stretchc.nats.Connector;
 import io.stretchc.nats.TlsFiles;
 import io.stretchc.recovery.codec.StagedPlanCodec;
 import io.stretchc.recovery.plan.context.Lists;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The standby is an exact copy. The {@link CheckedApplications} work through a switchover and back, a cut link, a failover,
- * a failback and a replay, and after each they must find what their own calls imply.
+ * a failback and a replay, and after each they must find what their own calls imply. So must the {@link UndeclaredWork}.
  *
  * <p>{@code -Dexact.seed=N} and {@code -Dexact.version=V} replace the seeds and the versions. A failure keeps the ledger,
  * {@code applications.jsonl}, with {@code commands.log} and the logs of the servers.
@@ -80,7 +83,10 @@ final class ExactCopyIT {
         List<CheckedStream> streams = List.of(CheckedStream.values());
         String declarations = streams.stream()
                 .map(stream -> "  - " + stream.declare(ACCOUNT, REPLICAS) + "\n")
-                .collect(Collectors.joining("", "streams:\n", ""));
+                .collect(Collectors.joining(
+                        "",
+                        "    mirroring: true\nstreams:\n",
+                        "  - " + UndeclaredWork.JOBS.formatted(REPLICAS) + "\n"));
         try (var sites =
                 new MirroredOnLoopback(home.resolve("operator"), version, FIRST_PORT, ROUND_TRIP, declarations)) {
             CommandRun deployment = sites.run("apply", Operator.TOPOLOGY, "--yes");
@@ -99,7 +105,7 @@ final class ExactCopyIT {
                             ledger,
                             System::nanoTime,
                             Instant.now())) {
-                new Operations(sites, applications).run();
+                new Operations(sites, applications, new UndeclaredWork(seed, REPLICAS)).run();
                 ContentAudit audit = applications.audit();
                 LOG.log(
                         System.Logger.Level.INFO,
@@ -114,41 +120,75 @@ final class ExactCopyIT {
                 .with(new TlsFiles(sites.file("authority/ca.crt").toString(), null, null, null, /* tlsFirst= */ false));
     }
 
-    private record Operations(MirroredOnLoopback sites, CheckedApplications applications) {
-
+    private record Operations(MirroredOnLoopback sites, CheckedApplications applications, UndeclaredWork undeclared) {
         void run() throws Exception {
             check("the deployment");
             work(CALLS_TO_EXCEED_LIMITS);
             switchOver(EAST, WEST);
             switchOver(WEST, EAST);
-            failOver();
+            Set<String> unmirroredJobs = failOver();
             failBack();
             replay();
+            try (ApiClient east = connect(EAST)) {
+                undeclared.checkReplay(east, unmirroredJobs);
+            }
         }
 
-        private void switchOver(String from, String to) throws IOException {
+        private ApiClient connect(String site) throws QueryFault {
+            return new ApiClient(new TestClient(Connector.connect(credentials(sites, site), options -> options)));
+        }
+
+        private void workIn(String site) throws InterruptedException, QueryFault {
+            try (ApiClient primary = connect(site)) {
+                undeclared.work(primary);
+            }
+        }
+
+        private void checkIn(String site, String operation) throws InterruptedException, QueryFault {
+            try (ApiClient primary = connect(site)) {
+                undeclared.check(primary, operation);
+            }
+        }
+
+        private void switchOver(String from, String to) throws Exception {
+            workIn(from);
+            succeed(List.of("checkpoint", topology()));
+            workIn(from);
             sites.edit("primary: " + from, "primary: " + to);
             apply(plan(StagedPlan.Operation.SWITCHOVER));
             check("the switchover to " + to);
+            checkIn(to, "the switchover to " + to);
         }
 
-        private void failOver() throws IOException {
+        /** Returns the jobs that were pending in the lost site. */
+        private Set<String> failOver() throws Exception {
             work(SOME_CALLS);
+            workIn(EAST);
             long checkpointAt = applications.now();
             succeed(List.of("checkpoint", topology()));
+            undeclared.recordCheckpoint();
             work(SOME_CALLS);
             sites.cutLink();
             work(SOME_CALLS);
+            workIn(EAST);
+            Set<String> jobs = undeclared.pendingJobs();
             sites.loseEast();
             applications.recordLossOfPrimary(checkpointAt);
             apply(plan(StagedPlan.Operation.FAILOVER, "--lost", EAST), "--attest-lost", EAST, "--reason", "stopped");
             check("the failover");
+            try (ApiClient west = connect(WEST)) {
+                undeclared.checkFailover(west);
+            }
+            Set<String> mirrored = undeclared.pendingJobs();
+            workIn(WEST);
+            return jobs.stream().filter(job -> !mirrored.contains(job)).collect(Collectors.toSet());
         }
 
-        private void failBack() throws IOException {
+        private void failBack() throws Exception {
             sites.bringBackEast();
             apply(plan(StagedPlan.Operation.FAILBACK));
             check("the failback");
+            checkIn(EAST, "the failback");
         }
 
         private void replay() throws IOException {

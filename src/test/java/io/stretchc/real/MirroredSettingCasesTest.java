@@ -118,7 +118,7 @@ class MirroredSettingCasesTest {
                 .toList();
     }
 
-    /** Returns the rules of a table, and of the fields that have their own. */
+    /** Returns the rules of a table, and of each field of a supported block. */
     private static Map<String, StandbyRule> rowsOf(SettingTable table) {
         var rows = new LinkedHashMap<String, StandbyRule>();
         for (ApiSetting setting : table.settings()) {
@@ -126,7 +126,7 @@ class MirroredSettingCasesTest {
             rows.put(setting.name(), setting.mirroring());
             if (!setting.blockName().isEmpty()) {
                 setting.fields().settings().stream()
-                        .filter(field -> field.mirroring().handling() != StandbyRule.Handling.AS_BLOCK)
+                        .filter(field -> setting.mirroring().handling() != StandbyRule.Handling.UNSUPPORTED)
                         .forEach(field -> rows.put(setting.name() + "." + field.name(), field.mirroring()));
             }
         }

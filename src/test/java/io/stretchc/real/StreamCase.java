@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A mirrored stream that has a supported setting, and what its clients can expect because of it.
@@ -24,7 +25,10 @@ record StreamCase(String row, String settings, Behaviour behaviour) {
     static final List<StreamCase> ALL = List.of(
             new StreamCase("description", "description: Orders", StreamCase::stores),
             new StreamCase("subjects", "", StreamCase::stores),
-            new StreamCase("retention", "retention: limits", StreamCase::stores),
+            new StreamCase(
+                    "retention",
+                    "retention: interest, consumers: [{ name: worker, ack_policy: explicit }]",
+                    StreamCase::keepsUntilAcknowledged),
             new StreamCase("storage", "storage: memory", StreamCase::stores),
             new StreamCase("discard", "discard: new, max_msgs: 3", StreamCase::rejectsWhenFull),
             new StreamCase(
@@ -61,10 +65,27 @@ record StreamCase(String row, String settings, Behaviour behaviour) {
                 use.awaitMessagesOnSubject(1);
             }),
             new StreamCase("republish", "republish: { src: \">\", dest: \"copies.>\" }", StreamCase::republishes),
-            new StreamCase("subject_transform", "subject_transform: { src: \">\", dest: \"moved.>\" }", use -> {
-                use.client().store(use.subject(), "x", "Nats-Msg-Id", use.subject());
-                assertThat(use.client().subjects(use.stream())).endsWith("moved." + use.subject());
-            }),
+            new StreamCase(
+                    "subject_transform",
+                    "subject_transform: { src: \">\", dest: \"moved.>\" }",
+                    use -> storesUnder(use, "moved." + use.subject())),
+            new StreamCase(
+                    "republish.src",
+                    "republish: { src: \"REPUBLISH_SRC.*\", dest: \"copies.REPUBLISH_SRC.{{wildcard(1)}}\" }",
+                    StreamCase::republishes),
+            new StreamCase("republish.dest", "republish: { dest: \"copies.>\" }", StreamCase::republishes),
+            new StreamCase(
+                    "republish.headers_only",
+                    "republish: { dest: \"copies.>\", headers_only: true }",
+                    StreamCase::republishesNoPayload),
+            new StreamCase(
+                    "subject_transform.src",
+                    "subject_transform: { src: \"SUBJECT_TRANSFORM_SRC.*\", dest: \"moved.{{wildcard(1)}}\" }",
+                    use -> storesUnder(use, "moved." + use.round())),
+            new StreamCase(
+                    "subject_transform.dest",
+                    "subject_transform: { dest: \"moved.>\" }",
+                    use -> storesUnder(use, "moved." + use.subject())),
             new StreamCase("metadata", "metadata: { team: billing }", StreamCase::stores),
             new StreamCase(
                     "consumer_limits",
@@ -231,5 +252,34 @@ record StreamCase(String row, String settings, Behaviour behaviour) {
         }
         use.awaitMessagesOnSubject(2);
         replies.unsubscribe();
+    }
+
+    private static void storesUnder(Use use, String subject) {
+        use.client().store(use.subject(), "x", "Nats-Msg-Id", use.subject());
+        assertThat(use.client().subjects(use.stream())).endsWith(subject);
+    }
+
+    private static void republishesNoPayload(Use use) throws InterruptedException {
+        Subscription copies = use.client().connection().subscribe("copies." + use.subject());
+        Message copy = await().until(
+                        () -> {
+                            use.client().store(use.subject(), "x");
+                            return Optional.ofNullable(copies.nextMessage(Duration.ofSeconds(1)));
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+        assertThat(copy.getData()).isEmpty();
+        copies.unsubscribe();
+    }
+
+    /** Each turn finishes the message of the previous one, and leaves one. */
+    private static void keepsUntilAcknowledged(Use use) throws InterruptedException {
+        use.client().store(use.subject(), "x");
+        if (use.round() > 0) {
+            Message earlier = ApiClient.next(use.client().pull(use.stream(), "worker", "1"));
+            assertThat(earlier.getSubject()).isEqualTo(use.subjectOf(use.round() - 1));
+            earlier.ack();
+        }
+        use.awaitSubjects(List.of(use.subject()));
     }
 }

@@ -14,7 +14,6 @@ record UnsupportedCase(String row, String declared, String live) {
 
     static final List<UnsupportedCase> OF_STREAMS = List.of(
             ofText("retention", "workqueue"),
-            ofText("retention", "interest"),
             ofFlag("sealed"),
             ofFlag("allow_msg_counter"),
             ofFlag("allow_msg_schedules"),

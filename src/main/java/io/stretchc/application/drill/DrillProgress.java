@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * The console output of a running drill: one line for each phase. With {@code --verbose}, it also has the commands that
- * the drill runs, and what they wait for. A terminal shows a long wait in one line that is updated in place.
+ * the drill runs. A long wait is shown in any case.
  */
 final class DrillProgress {
     private final Console console;
@@ -62,11 +62,8 @@ final class DrillProgress {
      * @param activity may be called on any thread
      */
     void showActivity(Supplier<Optional<String>> activity) {
-        // Without a terminal, each update would be a line of its own.
-        if (verbose || console.terminal().err()) {
-            String fallback = phase;
-            console.waits(() -> activity.get().orElse(fallback));
-        }
+        String fallback = phase;
+        console.waits(() -> activity.get().orElse(fallback));
     }
 
     /** Shows the current phase if the wait gets long. */

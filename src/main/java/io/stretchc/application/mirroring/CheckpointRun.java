@@ -14,6 +14,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.mirroring.ApplicationStreams;
 import io.stretchc.recovery.mirroring.stages.Coordinator;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
@@ -75,7 +76,7 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
                     List.of(stage));
             var sites = new LiveSites(console, connection, file, connections, LiveSites.Writes.WITHOUT_PLAN);
             if (!confirmed.isEmpty()) {
-                Deletions.copyConfirmed(sites, topology, stage.view(), confirmed);
+                Deletions.copyConfirmed(sites, topology, stage, confirmed);
             }
             var coordinator = new Coordinator(
                     new Coordinator.Setup(plan, topology, sites, entry -> {}, console.clock(), line -> {}),
@@ -94,9 +95,12 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
     }
 
     private StreamId requireMirrored(String path) {
-        return file.topology().source().streams().stream()
+        Stream<StreamId> declared = file.topology().source().streams().stream()
                 .filter(StreamSpec::isMirrored)
-                .map(StreamId::of)
+                .map(StreamId::of);
+        Stream<StreamId> ofApplications = file.topology().applicationAccounts().stream()
+                .map(account -> new StreamId(account.text(), path.substring(path.lastIndexOf('/') + 1)));
+        return Stream.concat(declared, ofApplications)
                 .filter(stream -> stream.path().equals(path))
                 .findFirst()
                 .orElseThrow(() -> new CommandExitException(ExitCode.USAGE, Messages.format("""
@@ -117,12 +121,13 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
 
     /** An application can open a stream where the standby has no guard, or with subjects that the guard does not hold. */
     private void requireClosed(SiteName standby, MirroredState state, List<String> warnings) throws ApplyFailure {
-        List<StreamId> open = file.topology().source().streams().stream()
-                .map(StreamId::of)
-                .filter(stream -> state.find(standby, stream)
-                        .filter(SiteStream::acceptsWrites)
-                        .isPresent())
-                .toList();
+        List<StreamId> open = new ApplicationStreams(file.topology(), state)
+                .addToTopology().source().streams().stream()
+                        .map(StreamId::of)
+                        .filter(stream -> state.find(standby, stream)
+                                .filter(SiteStream::acceptsWrites)
+                                .isPresent())
+                        .toList();
         if (!open.isEmpty()) {
             ApplyFailure failure =
                     ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """

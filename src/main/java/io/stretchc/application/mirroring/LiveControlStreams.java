@@ -9,6 +9,7 @@ import io.stretchc.cluster.observe.messages.MessageReader;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
+import io.stretchc.compiler.mirroring.MirrorFeed;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
@@ -39,6 +40,17 @@ record LiveControlStreams(LiveStreamHistory.AccountConnections connections, Dire
         ObjectNode request =
                 JsonNodeFactory.instance.objectNode().put("filter", ControlBucket.subjectOf(site, keyPattern));
         requireSuccess(ask("PURGE", site, bucket, JsonText.toLine(request)), site, bucket);
+    }
+
+    @Override
+    public void saveFeed(SiteName site, StreamSpec stream) throws QueryFault {
+        changes.permit(site);
+        var id = StreamId.of(stream);
+        String subject = MessageReader.LOCAL_API + ".CONSUMER.CREATE." + id.name() + "." + MirrorFeed.name(site);
+        requireSuccess(
+                connections.find(site, id.account()).ask(subject, MirrorFeed.creationRequest(stream, site), TIMEOUT),
+                site,
+                id);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ManualInstructions;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JetStreamClient;
@@ -285,7 +286,8 @@ final class LiveSites implements Sites {
         long declared = file.topology().source().streams().stream()
                 .filter(stream -> stream.account().text().equals(account))
                 .count();
-        return (int) Math.min(declared, LiveStreamHistory.MAX_CONCURRENT_QUERIES);
+        boolean hasOthers = file.topology().applicationAccounts().contains(new AccountName(account));
+        return (int) Math.min(hasOthers ? Long.MAX_VALUE : declared, LiveStreamHistory.MAX_CONCURRENT_QUERIES);
     }
 
     @Override

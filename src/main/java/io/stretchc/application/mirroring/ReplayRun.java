@@ -271,6 +271,8 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
     private List<SavedTail> select(List<SavedTail> tails) {
         for (String wanted : request.streams()) {
             if (tails.stream().noneMatch(tail -> isNamed(tail, wanted))
+                    && file.topology().applicationAccounts().stream()
+                            .noneMatch(account -> wanted.startsWith(account + "/"))
                     && file.topology().source().streams().stream()
                             .noneMatch(declared -> StreamId.of(declared).path().equals(wanted))) {
                 throw new CommandExitException(

@@ -27,6 +27,7 @@ import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.codec.StagedPlanCodec;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -482,6 +483,7 @@ public final class PlanCreator {
 
     private void mentionEmptyStores(List<Plan> plans, Lifecycle lifecycle) {
         List<ServerName> servers = plans.stream()
+                .filter(plan -> !plan.allows(ApprovalLimits.Allowance.CONFIRMED_EMPTY_STORES))
                 .flatMap(plan -> plan.steps().stream().map(Step::action))
                 .filter(action -> Capability.needsEmptyStoreConfirmation(action, lifecycle))
                 .flatMap(action -> Stream.ofNullable(action.startedServer()))

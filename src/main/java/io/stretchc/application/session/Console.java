@@ -163,6 +163,11 @@ public record Console(
         waitIndicator.showActivity(activity);
     }
 
+    /** Sets what is shown whenever the command has been silent for some seconds, and has named nothing else. */
+    public void keepShowingActivity(String activity) {
+        waitIndicator.keepShowing(activity);
+    }
+
     /** Prints a part of the result. */
     public void print(String text) {
         waitIndicator.clear();

@@ -11,7 +11,6 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,6 +20,8 @@ import java.util.stream.Stream;
 /** The credentials that {@code apply} needs for a plan. A pipeline often plans with fewer than that. */
 public final class RequiredCredentials {
     private static final String SYSTEM_OPTIONS = "--context, --creds, --nkey, or --user with --password-env";
+
+    private static final int MAX_LINES = 5;
 
     private RequiredCredentials() {}
 
@@ -49,13 +50,15 @@ public final class RequiredCredentials {
                 .flatMap(replacement -> replacement.accounts().stream())
                 .forEach(id -> names.put(id, id));
         plans.forEach(plan -> accounts(plan.steps()).forEach(id -> names.put(id, plan.accountName(id))));
-        for (Map.Entry<String, String> entry : names.entrySet()) {
-            String account = entry.getKey();
-            text.append("\n  ")
-                    .append(Messages.sanitize(entry.getValue()))
-                    .append(": ")
-                    .append(describeSource(cluster, account)
-                            .orElse("--account-context " + Messages.sanitize(account) + "=NAME"));
+        List<String> sources = names.entrySet().stream()
+                .map(entry -> Messages.sanitize(entry.getValue()) + ": "
+                        + describeSource(cluster, entry.getKey())
+                                .orElse("--account-context " + Messages.sanitize(entry.getKey()) + "=NAME"))
+                .toList();
+        if (sources.size() > MAX_LINES) {
+            text.append("\n  ").append(sources.size()).append(" accounts. ").append(String.join("; ", sources));
+        } else {
+            sources.forEach(source -> text.append("\n  ").append(source));
         }
         return text.toString();
     }

@@ -19,7 +19,7 @@ public final class WaitIndicator {
 
     private static final long TERMINAL_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long PIPE_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
-    private static final long MAX_PIPE_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long MAX_PIPE_INTERVAL_NANOS = Duration.ofSeconds(8).toNanos();
     private static final int DEFAULT_COLUMNS = 80;
     private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
     private static final String CLEAR_LINE = "\r\u001b[K";
@@ -30,6 +30,10 @@ public final class WaitIndicator {
     private final Terminal terminal;
     private final Clock clock;
     private @Nullable LongFunction<String> lineAfterSeconds;
+
+    /** The line after other output, for a command that must never look stuck; null if it may be idle. */
+    private @Nullable LongFunction<String> lineAfterOutput;
+
     private long lastOutputNanos;
 
     private long dueNanos;
@@ -61,6 +65,10 @@ public final class WaitIndicator {
         refresh();
     }
 
+    synchronized void keepShowing(String activity) {
+        lineAfterOutput = seconds -> activity + "... (" + seconds + " s)";
+    }
+
     /** Prints the indicator if it is due. */
     synchronized void refresh() {
         long now = clock.nanos();
@@ -87,7 +95,7 @@ public final class WaitIndicator {
             err.flush();
         }
         isVisible = false;
-        lineAfterSeconds = null;
+        lineAfterSeconds = lineAfterOutput;
         lastOutputNanos = clock.nanos();
         dueNanos = lastOutputNanos + (terminal.err() ? TERMINAL_DELAY_NANOS : PIPE_DELAY_NANOS);
     }

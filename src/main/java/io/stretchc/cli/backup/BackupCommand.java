@@ -81,6 +81,7 @@ public final class BackupCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
+        console.keepShowingActivity("Backing up");
         OptionChecks.requireInRange("--parallel", parallelism, 1, 16);
         OptionChecks.requireInRange("--chunk", chunkKilobytes, 1, 1024);
         OptionChecks.requireInRange("--window", windowMegabytes, 1, 32);

@@ -191,6 +191,7 @@ public final class ApplyCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) throws QueryFault, CredentialsException, RecorderFault {
+        console.keepShowingActivity("Applying");
         checkUsage();
         if (FileArgument.kindOf(planFile) != InputKind.TOPOLOGY) {
             return apply(console, planFile, topologyFile);

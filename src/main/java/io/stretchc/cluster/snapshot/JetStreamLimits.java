@@ -95,6 +95,14 @@ public final class JetStreamLimits {
         return counts;
     }
 
+    /** Counts a stream and those of its consumers that have a replica on each of its servers; 0 for one replica. */
+    public static int countHaAssets(StreamState stream, int replicas) {
+        long consumers = stream.consumers().stream()
+                .filter(consumer -> consumer.durable() && (consumer.replicas() == 0 || consumer.replicas() >= replicas))
+                .count();
+        return replicas > 1 ? 1 + (int) consumers : 0;
+    }
+
     /** Sums the {@code max_bytes} that the streams with this storage reserve on each server. */
     public static SortedMap<ServerName, Long> sumReservations(Collection<StreamState> streams, String storage) {
         var reserved = new TreeMap<ServerName, Long>();

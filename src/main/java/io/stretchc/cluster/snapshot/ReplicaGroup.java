@@ -52,6 +52,12 @@ public record ReplicaGroup(StreamState stream, String consumer, String name, Lis
         return consumer.isEmpty();
     }
 
+    public boolean hasLeader() {
+        return isOfStream()
+                ? stream.live().leader() != null
+                : stream.consumer(consumer).map(ConsumerState::live).isPresent();
+    }
+
     public boolean includes(ServerState server) {
         return members.stream().anyMatch(member -> member.is(server.name()));
     }

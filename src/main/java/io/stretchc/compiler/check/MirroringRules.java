@@ -19,6 +19,7 @@ import io.stretchc.release.ServerFact;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -46,6 +47,11 @@ final class MirroringRules {
         }
         var rules = new MirroringRules(topology.source(), diagnostics);
         rules.checkSites();
+        checkAccounts(
+                topology.source(),
+                account -> !MirroredTopology.isLinked(account),
+                "it has no streams that can be linked to the other site",
+                diagnostics);
         rules.checkOtherLinks();
         rules.checkVersion();
         rules.checkClusterReferences();
@@ -68,6 +74,7 @@ final class MirroringRules {
 
     /** Checks a topology without {@code cluster.mirroring}. */
     static void checkUnmirrored(Topology topology, Diagnostics diagnostics) {
+        checkAccounts(topology, account -> true, "the topology has no `cluster.mirroring`", diagnostics);
         Path.ROOT.child("streams").forEachItem(topology.streamEntries(), (stream, path) -> {
             Path setting = path.child("mirroring");
             if (diagnostics.document().findText(setting).isPresent()) {
@@ -75,6 +82,18 @@ final class MirroringRules {
                         `mirroring` has no effect on stream `%s`: the topology has no `cluster.mirroring`.
 
                         Remove the key, or add `cluster.mirroring`.""", stream.qualifiedName());
+            }
+        });
+    }
+
+    private static void checkAccounts(
+            Topology topology, Predicate<AccountSpec> cannotMirror, String cause, Diagnostics diagnostics) {
+        Path.ROOT.child("accounts").forEachItem(topology.access().accounts(), (account, path) -> {
+            if (account.mirrorsAllStreams() && cannotMirror.test(account)) {
+                diagnostics.add(Code.MR101, path.child("mirroring").key(), """
+                `mirroring` has no effect on account `%s`: %s.
+
+                Remove the key.""", account.name(), cause);
             }
         });
     }

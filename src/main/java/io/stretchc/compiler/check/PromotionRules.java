@@ -66,7 +66,8 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
         DeclaredSettings settings = stream.config().settings();
         for (UnsupportedSetting unsupported : UnsupportedSetting.ofStream(settings.toTree())) {
             String key = settings.keyOf(unsupported.name());
-            if (REJECTED_SETTINGS.contains(unsupported.name())) {
+            if (REJECTED_SETTINGS.contains(unsupported.name())
+                    || StreamForms.LIMIT_SETTINGS.contains(unsupported.name())) {
                 diagnostics.add(Code.MR102, path.child(key), """
                         The standby could not take over stream `%s`: %s.
 

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.conf;
 
+import io.stretchc.platform.hash.Sha256;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -24,8 +25,12 @@ public record Fingerprints(List<String> tags) {
     public static final String KEY_OF_SERVER = "Server_Tags";
     public static final String KEY_OF_ACCOUNTS = "Server_TAGS";
 
+    /** The tags of a stand-in that may not campaign in some Raft groups. */
+    public static final String KEY_OF_BANS = "Server_tags";
+
     private static final int DIGITS = 16;
     private static final String PREFIX = "_stretchc.";
+    private static final String BAN_PREFIX = PREFIX + "ban:";
     private static final Pattern TAG = Pattern.compile(Pattern.quote(PREFIX) + "[a-z]+:[0-9a-f]{" + DIGITS + "}");
     private static final String COMMENT = " # shows stretchc which file the server has loaded";
     private static final Pattern LINE =
@@ -65,7 +70,7 @@ public record Fingerprints(List<String> tags) {
     }
 
     private static boolean isKey(String setting) {
-        return setting.equals(KEY_OF_SERVER) || setting.equals(KEY_OF_ACCOUNTS);
+        return setting.equals(KEY_OF_SERVER) || setting.equals(KEY_OF_ACCOUNTS) || setting.equals(KEY_OF_BANS);
     }
 
     /** Returns those among the tags of a server. */
@@ -107,6 +112,19 @@ public record Fingerprints(List<String> tags) {
                 ? own
                 : among(Stream.concat(own.tags.stream(), inText(accounts).tags.stream())
                         .toList());
+    }
+
+    /** Returns the tag of a server that may not campaign in a Raft group. */
+    public static String tagOfBan(String group) {
+        return BAN_PREFIX + Sha256.hex(group).substring(0, DIGITS);
+    }
+
+    public boolean showsBanFor(String group) {
+        return tags.contains(tagOfBan(group));
+    }
+
+    public boolean showsAnyBan() {
+        return tags.stream().anyMatch(tag -> tag.startsWith(BAN_PREFIX));
     }
 
     public boolean isEmpty() {

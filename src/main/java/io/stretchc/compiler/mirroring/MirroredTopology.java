@@ -64,7 +64,15 @@ public final class MirroredTopology {
     private final Mirroring mirroring;
     private final List<SiteName> sites;
 
+    /** Like {@link #source}, with the streams of applications. The topology of a site never has those. */
+    private final Topology complete;
+
     private MirroredTopology(Topology source, Mirroring mirroring) {
+        this(source, mirroring, source);
+    }
+
+    private MirroredTopology(Topology source, Mirroring mirroring, Topology complete) {
+        this.complete = complete;
         this.source = source;
         this.mirroring = mirroring;
         this.sites = source.sites().stream().map(Site::name).sorted().toList();
@@ -82,8 +90,43 @@ public final class MirroredTopology {
                 : Optional.empty();
     }
 
+    /** Returns the topology, with any streams of {@link #withApplicationStreams}. */
     public Topology source() {
+        return complete;
+    }
+
+    /** Returns the topology as the file has it. */
+    public Topology declared() {
         return source;
+    }
+
+    /** Returns this topology with streams that applications have created, in place of any earlier ones. */
+    public MirroredTopology withApplicationStreams(List<StreamSpec> streams) {
+        return new MirroredTopology(
+                source,
+                mirroring,
+                streams.isEmpty()
+                        ? source
+                        : source.withStreams(Stream.concat(source.streamEntries().stream(), streams.stream())
+                                .toList()));
+    }
+
+    /** Returns the accounts in which the streams of applications are mirrored too. */
+    public List<AccountName> applicationAccounts() {
+        return source.access().accounts().stream()
+                .filter(AccountSpec::mirrorsAllStreams)
+                .map(AccountSpec::name)
+                .toList();
+    }
+
+    /** Returns whether the standby has, or may get, a mirror. */
+    public boolean mirrorsAnyStream() {
+        return !applicationAccounts().isEmpty() || source.streams().stream().anyMatch(StreamSpec::isMirrored);
+    }
+
+    /** Returns whether an account is linked to the other site. Not only those with streams: a new link needs restarts. */
+    public static boolean isLinked(AccountSpec account) {
+        return !account.system() && !account.isGlobal() && account.jetstream().enabled();
     }
 
     public Mirroring mirroring() {
@@ -121,10 +164,9 @@ public final class MirroredTopology {
                 .findFirst();
     }
 
-    /** Returns the accounts that have declared streams, and therefore a {@link ControlBucket}. */
+    /** Returns the accounts that have declared streams or mirror all, and therefore a {@link ControlBucket}. */
     public List<AccountName> streamAccounts() {
-        return source.streamEntries().stream()
-                .map(StreamSpec::account)
+        return Stream.concat(source.streamEntries().stream().map(StreamSpec::account), applicationAccounts().stream())
                 .distinct()
                 .toList();
     }

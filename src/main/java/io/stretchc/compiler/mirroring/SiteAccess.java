@@ -2,6 +2,7 @@ package io.stretchc.compiler.mirroring;
 
 import io.stretchc.compiler.resolve.LinkCredentials;
 import io.stretchc.language.jetstream.JetStreamDomain;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.AccountSpec;
@@ -24,15 +25,11 @@ record SiteAccess(Topology topology, Mirroring mirroring, SiteName site) {
     private static final Permissions UNRESTRICTED = new Permissions(
             new AllowDeny(List.of(), List.of()), new AllowDeny(List.of(), List.of()), /* allowResponses= */ false);
 
-    /** Returns the accounts that are linked to the other site. Not only those with streams: a new link needs restarts. */
+    /** Returns the accounts that are linked to the other site. */
     static List<AccountSpec> linkedAccounts(Topology topology) {
         return topology.access().accounts().stream()
-                .filter(SiteAccess::isLinked)
+                .filter(MirroredTopology::isLinked)
                 .toList();
-    }
-
-    private static boolean isLinked(AccountSpec account) {
-        return !account.system() && !account.isGlobal() && account.jetstream().enabled();
     }
 
     static LinkCredentials linkCredentials(Mirroring mirroring, AccountName account) {
@@ -58,7 +55,7 @@ record SiteAccess(Topology topology, Mirroring mirroring, SiteName site) {
                     withSiteInName(user.context()),
                     user.extra()));
         }
-        if (isLinked(account)) {
+        if (MirroredTopology.isLinked(account)) {
             users.add(linkUser(account));
         }
         return users;
@@ -83,7 +80,7 @@ record SiteAccess(Topology topology, Mirroring mirroring, SiteName site) {
                 .filter(stream -> stream.account().equals(account.name()))
                 .flatMap(stream -> stream.storedSubjects().stream())
                 .toList();
-        if (subjects.isEmpty()) {
+        if (subjects.isEmpty() && !account.mirrorsAllStreams()) {
             return user.permissions();
         }
         Permissions declared = Objects.requireNonNullElse(
@@ -93,7 +90,24 @@ record SiteAccess(Topology topology, Mirroring mirroring, SiteName site) {
                 .distinct()
                 .toList();
         return new Permissions(
-                new AllowDeny(declared.publish().allow(), denied), declared.subscribe(), declared.allowResponses());
+                new AllowDeny(
+                        account.mirrorsAllStreams()
+                                ? restrictToApi(declared.publish().allow())
+                                : declared.publish().allow(),
+                        denied),
+                declared.subscribe(),
+                declared.allowResponses());
+    }
+
+    /** The subjects of the streams that applications create are unknown, so only what a failback needs stays allowed. */
+    private List<String> restrictToApi(List<String> allowed) {
+        List<String> needed = List.of("$JS.>", ControlBucket.subjectOf(site, ">"), StreamForms.parkedSubject("*"));
+        Stream<String> kept = allowed.isEmpty()
+                ? needed.stream()
+                : allowed.stream()
+                        .flatMap(own -> needed.stream().flatMap(subject -> Subjects.intersect(own, subject).stream()));
+        // An empty list would allow everything.
+        return Stream.concat(kept, Stream.of(SiteView.DENIAL_MARKER)).distinct().toList();
     }
 
     /**
@@ -101,10 +115,14 @@ record SiteAccess(Topology topology, Mirroring mirroring, SiteName site) {
      * and their flow control. On an open link, both sites would store each message, and share acknowledgements.
      */
     private UserSpec linkUser(AccountSpec account) {
+        boolean hasFeeds = account.mirrorsAllStreams()
+                || topology.streams().stream()
+                        .anyMatch(stream -> stream.account().equals(account.name()) && MirrorFeed.isNeededBy(stream));
+        List<String> operations = hasFeeds ? List.of("CREATE", "DELETE", "RESET") : List.of("CREATE", "DELETE");
         Stream<String> requests = topology.sites().stream()
                 .map(each -> JetStreamDomain.apiPrefix(each.name().text()))
                 .sorted()
-                .flatMap(api -> Stream.of(api + ".CONSUMER.CREATE.>", api + ".CONSUMER.DELETE.>"));
+                .flatMap(api -> operations.stream().map(operation -> api + ".CONSUMER." + operation + ".>"));
         var subjects = new AllowDeny(
                 Stream.concat(requests, Stream.of("$JSC.R.>", "$JS.M.>", "$JS.FC.>"))
                         .toList(),

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 public final class StreamForms {
     private static final String SUBJECTS = "subjects";
+    private static final String RETENTION = "retention";
     private static final String ROLLUPS = "allow_rollup_hdrs";
     private static final String DENY_PURGE = "deny_purge";
 
@@ -52,14 +53,25 @@ public final class StreamForms {
 
     /** All settings in which the forms differ. */
     public static final List<String> ROLE_SETTINGS = Stream.of(
-                    ORIGIN_SETTINGS, LIMIT_SETTINGS, List.of("mirror", "mirror_direct", ROLLUPS))
+                    ORIGIN_SETTINGS, LIMIT_SETTINGS, List.of("mirror", "mirror_direct", ROLLUPS, RETENTION))
             .flatMap(List::stream)
             .toList();
 
     /** The key in the metadata of a stream that a replacement has parked. It has the settings that open the stream again. */
     public static final String PARKED_INPUT_KEY = "stretchc.parked_input";
 
+    /**
+     * The key in the metadata of a closed stream that an application has created. It has the {@link #ROLE_SETTINGS} of the
+     * open stream, so that any of its forms can stand in for a declaration.
+     */
+    public static final String OPEN_SETTINGS_KEY = "stretchc.open_settings";
+
     private StreamForms() {}
+
+    /** Returns whether a stream is not declared, but was created by an application in an account that mirrors all. */
+    public static boolean isOfApplication(StreamSpec stream) {
+        return stream.config().settings().get("metadata").has(OPEN_SETTINGS_KEY);
+    }
 
     /** Returns the only subject of a parked stream. No client publishes to it. */
     public static String parkedSubject(String stream) {
@@ -73,7 +85,12 @@ public final class StreamForms {
 
     /** Returns the stream with its subjects stated, so that an update restores them. */
     public static StreamSpec origin(StreamSpec declared) {
-        return edit(declared, settings -> declared.storedSubjects().forEach(settings.putArray(SUBJECTS)::add));
+        return edit(declared, settings -> {
+            declared.storedSubjects().forEach(settings.putArray(SUBJECTS)::add);
+            if (settings.get("metadata") instanceof ObjectNode metadata) {
+                metadata.remove(OPEN_SETTINGS_KEY);
+            }
+        });
     }
 
     /** Returns the stream in a form in which publishers get no responders. */
@@ -85,6 +102,11 @@ public final class StreamForms {
                         .add(parkedSubject(declared.name().text())));
     }
 
+    /** Returns the parked form of a former primary's stream, which keeps its messages while they are compared and saved. */
+    public static StreamSpec frozen(StreamSpec declared) {
+        return edit(parked(declared), settings -> settings.remove(RETENTION));
+    }
+
     /**
      * Returns the parked form of a promoted mirror, in which its message IDs can be registered. Of the limits, it has
      * only that for each subject, which must apply first: the others would count what it removes.
@@ -93,17 +115,24 @@ public final class StreamForms {
         return edit(
                 parked(declared),
                 settings -> settings.put(ROLLUPS, true)
-                        .remove(List.of(DENY_PURGE, MAX_MESSAGES, MAX_BYTES, DISCARD, DISCARD_PER_SUBJECT)));
+                        .remove(List.of(DENY_PURGE, RETENTION, MAX_MESSAGES, MAX_BYTES, DISCARD, DISCARD_PER_SUBJECT)));
     }
 
     /** Returns the mirror of the stream in another site. Its consumers are copied from the live origin. */
     public static StreamSpec mirror(StreamSpec declared, SiteName originSite) {
         return edit(declared.withoutConsumers(), settings -> {
             relaxLimits(settings, declared);
-            settings.remove(ORIGIN_SETTINGS)
+            // With interest retention, it would discard the messages of consumers that have no copy yet.
+            settings.remove(RETENTION);
+            ObjectNode origin = settings.remove(ORIGIN_SETTINGS)
                     .putObject("mirror")
                     .put("name", declared.name().text())
                     .put("domain", originSite.text());
+            if (MirrorFeed.isNeededBy(declared)) {
+                origin.putObject("consumer")
+                        .put("name", MirrorFeed.name(originSite))
+                        .put("deliver_subject", MirrorFeed.deliverSubject(declared, originSite));
+            }
         });
     }
 

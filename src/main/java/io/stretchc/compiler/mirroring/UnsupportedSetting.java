@@ -28,8 +28,20 @@ public record UnsupportedSetting(String name, String cause) {
         ObjectNode flat = settings.deepCopy();
         flat.putIfAbsent(
                 StreamRequest.PLACEMENT_CLUSTER, settings.path("placement").path("cluster"));
-        return Stream.concat(find(SettingTable.STREAM, flat, ""), findExtra(settings))
+        return Stream.of(find(SettingTable.STREAM, flat, ""), findExtra(settings), findLimitsOfInterest(settings))
+                .flatMap(found -> found)
                 .toList();
+    }
+
+    /** See {@link MirrorFeed}. Until it expires, finished messages count towards the limits. */
+    private static Stream<UnsupportedSetting> findLimitsOfInterest(JsonNode settings) {
+        return Stream.of("max_msgs", "max_bytes", "max_msgs_per_subject")
+                .filter(limit -> settings.path("retention").asText().equals("interest")
+                        && settings.path(limit).asLong() > 0)
+                .map(
+                        limit -> new UnsupportedSetting(
+                                limit,
+                                "an interest stream keeps finished messages for up to two minutes when its standby fails, and that limit would then reject or discard pending ones"));
     }
 
     /** Finds them in the settings of a consumer. */
@@ -60,9 +72,7 @@ public record UnsupportedSetting(String name, String cause) {
     private static String explain(String name, ApiSetting setting, String value) {
         return switch (name) {
             case "retention" ->
-                value.equals("workqueue")
-                        ? "the mirror of a work queue keeps finished jobs, and cannot become a work queue"
-                        : "the mirror of an interest stream keeps the messages that its consumers have acknowledged";
+                "the mirror of a work queue takes the jobs that no worker's consumer covers, and keeps finished ones in the queue while it is down";
             case "allow_msg_counter" -> "nats-server enables counters neither on a mirror nor at its promotion";
             case "allow_msg_schedules" -> "a mirror does not track schedules";
             case "sealed" -> "a sealed stream can be neither parked nor promoted";

@@ -61,7 +61,8 @@ public record FormerAccount(AccountName name, Access access) {
                 account.exports(),
                 account.imports(),
                 account.mappings(),
-                account.extra());
+                account.extra(),
+                account.mirrorsAllStreams());
     }
 
     private Optional<AccountSpec> findDeclared() {

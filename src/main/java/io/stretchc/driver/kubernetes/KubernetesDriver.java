@@ -164,7 +164,7 @@ final class KubernetesDriver implements ServerRuntime {
                 applyStandby(server, release, release.runningPod().template().image());
             }
             if (!hasFile) {
-                startInWaitingPod(server, objects.secret(), action.needsEmptyStore() ? Store.EMPTY : Store.KEPT);
+                startInWaitingPod(server, objects.secret(), action);
             }
             awaitServer(server, control(server).awaitRunning()).requireUp(server.describe());
             return "Started " + server.describe() + ".";
@@ -182,13 +182,8 @@ final class KubernetesDriver implements ServerRuntime {
         PodChecks.checkData(server);
     }
 
-    private enum Store {
-        EMPTY,
-        KEPT
-    }
-
     /** A server that keeps its store also keeps the file that it was stopped with, except for the passwords in URLs. */
-    private void startInWaitingPod(ServerPod server, ServersSecret before, Store store) throws HostException {
+    private void startInWaitingPod(ServerPod server, ServersSecret before, StartServer action) throws HostException {
         control(server).awaitRunning();
         if (server.shell().runsServer()) {
             // Its file was removed, but the run that did so ended before it had deleted the pod.
@@ -197,14 +192,16 @@ final class KubernetesDriver implements ServerRuntime {
         }
         long epoch = hosts.epoch();
         String directory = server.compiled().model().storeDir();
-        if (store == Store.EMPTY) {
+        if (action.needsEmptyStore()) {
             server.shell().setAside(directory, SiteInspection.setAsidePath(directory, epoch));
         }
         Optional<String> kept = before.previousFile(server.pod())
-                .filter(text -> store == Store.KEPT && server.findEntry(before).isPresent());
+                .filter(text ->
+                        !action.needsEmptyStore() && server.findEntry(before).isPresent());
         KubernetesSite.Objects objects = server.site().read();
-        String configuration =
-                kept.isPresent() ? objects.urls().addTo(kept.get(), server.location()) : server.configuration(objects);
+        String configuration = kept.isPresent()
+                ? objects.urls().addTo(kept.get(), server.location())
+                : ServerFile.withCampaignBanOf(action, server.configuration(objects));
         server.site().update(secret -> {
             secret.setFile(server.pod(), configuration);
             secret.setEntry(server.pod(), Entry.of(server.location(), Status.STARTED, epoch));
@@ -273,7 +270,7 @@ final class KubernetesDriver implements ServerRuntime {
     @Override
     public Outcome retag(RetagServer action) {
         return attempt(action, (server, objects) -> {
-            String installed = requireFile(server, objects);
+            String installed = ServerFile.withCampaignBanOf(action, requireFile(server, objects));
             install(
                     server,
                     objects,

@@ -6,6 +6,7 @@ import io.stretchc.compiler.files.FileChange;
 import io.stretchc.compiler.resolve.RouteVariables;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
+import io.stretchc.driver.ServerFile;
 import io.stretchc.driver.ssh.SecretTransfer.Policy;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.Plan;
@@ -75,12 +76,13 @@ record Revision(
         }
         return Optional.of(
                 server.model().role().votesOnly()
-                        ? forStandby(hosts, server, host, version)
+                        ? forStandby(hosts, server, host, start, version)
                         : forInstallation(hosts, server, host, version));
     }
 
     /** Returns the revision with which a standby server starts: it has the credentials of the running servers. */
-    private static Revision forStandby(SshHosts hosts, CompiledServer compiled, HostReport host, ServerVersion version)
+    private static Revision forStandby(
+            SshHosts hosts, CompiledServer compiled, HostReport host, Action start, ServerVersion version)
             throws HostException {
         SurvivorCredentials survivors = SurvivorCredentials.findFor(hosts, compiled);
         CompiledServer server = survivors.withInstalledAccounts(compiled);
@@ -88,7 +90,12 @@ record Revision(
         List<SecretTransfer> transfers = SecretTransfer.findAll(hosts, server, host).stream()
                 .filter(transfer -> survivors.admit(server, transfer, installed))
                 .toList();
-        return new Revision(server, server.configuration(), version, transfers, survivors.findInherited(server));
+        return new Revision(
+                server,
+                ServerFile.withCampaignBanOf(start, server.configuration()),
+                version,
+                transfers,
+                survivors.findInherited(server));
     }
 
     /** Returns the revision with which a server gets its compiled configuration. */

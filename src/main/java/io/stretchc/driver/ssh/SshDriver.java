@@ -273,7 +273,8 @@ public final class SshDriver implements ServerRuntime {
         return attempt(() -> {
             ServerLocation location = locator.locate(action);
             HostReport report = inspectManaged(location);
-            String installed = report.server(location).configuration();
+            String installed =
+                    ServerFile.withCampaignBanOf(action, report.server(location).configuration());
             HostScript script = newScript(location, report).call("begin_revision");
             stageConfiguration(
                     script,

@@ -69,6 +69,9 @@ public record LabDriver(
                 if (action.blank()) {
                     lab.wipe(List.of(server));
                 }
+                if (ServerFile.updateCampaignBan(server.configuration(), action) instanceof Outcome.Failed failure) {
+                    return failure;
+                }
                 lab.start(List.of(server));
             }
             return acted("Started", action.role(), action.server(), action.blank() ? " with an empty store" : "");

@@ -21,7 +21,7 @@ public record StandbyRule(Handling handling, List<String> unsupportedValues, Dur
         ADAPTED,
         /** Only the default is supported. */
         UNSUPPORTED,
-        /** The setting is a field of a block, whose rule covers it. */
+        /** The setting is a field of an unsupported block. */
         AS_BLOCK
     }
 

@@ -47,7 +47,8 @@ final class AccessReader {
                 fields.getObjects("exports", AccessReader::readExport),
                 fields.getObjects("imports", AccessReader::readImport),
                 fields.getObjects("mappings", AccessReader::readMapping),
-                SettingReader.readExtra(fields));
+                SettingReader.readExtra(fields),
+                fields.isTrue("mirroring"));
     }
 
     private static AccountSpec.JetStreamLimits readJetStreamLimits(Fields fields) {

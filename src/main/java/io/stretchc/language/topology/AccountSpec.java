@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * An account with its users, exports and imports.
  *
  * @param extra additional settings, as nats-server names them
+ * @param mirrorsAllStreams whether the standby site also mirrors the streams that applications create
  */
 public record AccountSpec(
         AccountName name,
@@ -21,10 +22,21 @@ public record AccountSpec(
         List<Export> exports,
         List<Import> imports,
         List<Mapping> mappings,
-        Setting.Block extra) {
+        Setting.Block extra,
+        boolean mirrorsAllStreams) {
     /** Creates an account that has only users. */
     public AccountSpec(AccountName name, boolean system, List<UserSpec> users) {
-        this(name, system, JetStreamLimits.NONE, users, null, List.of(), List.of(), List.of(), Setting.Block.EMPTY);
+        this(
+                name,
+                system,
+                JetStreamLimits.NONE,
+                users,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                Setting.Block.EMPTY,
+                /* mirrorsAllStreams= */ false);
     }
 
     /** The JetStream limits of an account. */
@@ -70,20 +82,50 @@ public record AccountSpec(
         List<Mapping> applicable = mappings.stream()
                 .filter(isForThisSite.or(m -> m.site() == null && !overriddenSubjects.contains(m.subject())))
                 .toList();
-        return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, imports, applicable, extra);
+        return new AccountSpec(
+                name,
+                system,
+                jetstream,
+                users,
+                defaultPermissions,
+                exports,
+                imports,
+                applicable,
+                extra,
+                mirrorsAllStreams);
     }
 
     public AccountSpec withUsersAndExtra(List<UserSpec> newUsers, Setting.Block newExtra) {
         return new AccountSpec(
-                name, system, jetstream, newUsers, defaultPermissions, exports, imports, mappings, newExtra);
+                name,
+                system,
+                jetstream,
+                newUsers,
+                defaultPermissions,
+                exports,
+                imports,
+                mappings,
+                newExtra,
+                mirrorsAllStreams);
     }
 
     public AccountSpec withImports(List<Import> others) {
-        return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, others, mappings, extra);
+        return new AccountSpec(
+                name,
+                system,
+                jetstream,
+                users,
+                defaultPermissions,
+                exports,
+                others,
+                mappings,
+                extra,
+                mirrorsAllStreams);
     }
 
     public AccountSpec withMappings(List<Mapping> others) {
-        return new AccountSpec(name, system, jetstream, users, defaultPermissions, exports, imports, others, extra);
+        return new AccountSpec(
+                name, system, jetstream, users, defaultPermissions, exports, imports, others, extra, mirrorsAllStreams);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.manual;
 
+import io.stretchc.compiler.compile.CampaignBan;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -69,7 +71,7 @@ public final class HostInstructions {
                         ? ", where OUT is the output directory of `stretchc compile` or `stretchc arbiter`"
                         : "",
                 model.storeDir(),
-                describeStore(model, action));
+                describeStore(model, action) + describeBan(action));
     }
 
     /** Says how to deploy the configuration, and how to make the server use it. */
@@ -125,7 +127,20 @@ public final class HostInstructions {
         return "on the host of " + model.name() + " in site " + model.declaredSite();
     }
 
+    private static String describeBan(StartServer action) {
+        List<String> groups = action.bannedGroups();
+        return groups.isEmpty()
+                ? ""
+                : ". To avoid a wait of up to a minute, first add `" + CampaignBan.permissionsLine(groups)
+                        + "` to its `cluster` block, and `" + CampaignBan.tagsLine(groups) + "` above that block";
+    }
+
     private String setTags(RetagServer action) {
+        if (action.liftsBan()) {
+            return "remove the `permissions` of the `cluster` block and the line `" + Fingerprints.KEY_OF_BANS
+                    + "`, then " + reload(action.server());
+        }
+
         return "set " + serverTagsLine(action.tags()) + ", then " + reload(action.server());
     }
 

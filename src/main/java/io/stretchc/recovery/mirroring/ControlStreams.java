@@ -16,6 +16,9 @@ public interface ControlStreams {
     /** Removes the records whose keys match. */
     void removeRecords(SiteName site, String account, String keyPattern) throws QueryFault;
 
+    /** Creates the {@link MirrorFeed} of a stream, unless it exists. */
+    void saveFeed(SiteName site, StreamSpec stream) throws QueryFault;
+
     /** Creates a guard, or updates it. */
     void saveGuard(SiteName site, StreamSpec guard) throws QueryFault;
 

@@ -2,6 +2,7 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.mirroring.MirrorFeed;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.StreamSpec;
@@ -25,10 +26,14 @@ import java.util.TreeMap;
 public record RoleChanges(StageContext context) {
     /** The records that a stream can have in its metadata; see {@link Promotions}. */
     static final List<String> RECORD_SETTINGS =
-            asSettings(Lists.concat(Fork.METADATA_KEYS, List.of(SiteRoles.EPOCH_KEY)));
+            asSettings(Lists.concat(Fork.METADATA_KEYS, List.of(SiteRoles.EPOCH_KEY, StreamForms.OPEN_SETTINGS_KEY)));
 
     /** The settings that a promotion and a demotion change or remove. */
     static final List<String> PROMOTION_SETTINGS = Lists.concat(StreamForms.ROLE_SETTINGS, RECORD_SETTINGS);
+
+    private static final List<String> PARKING_SETTINGS =
+            Lists.concat(StreamForms.PARKING_SETTINGS, asSettings(List.of(StreamForms.OPEN_SETTINGS_KEY)));
+    private static final List<String> RETENTION = List.of("retention");
 
     private static List<String> asSettings(Collection<String> metadataKeys) {
         return metadataKeys.stream().map(key -> "metadata." + key).toList();
@@ -42,8 +47,10 @@ public record RoleChanges(StageContext context) {
             if (stream == null || stream.isMirror() || !changes.requireLeader(context.site(), stream)) {
                 continue;
             }
-            if (stream.acceptsWrites()) {
-                changes.edit(stream, StreamForms.parked(declared), StreamForms.PARKING_SETTINGS);
+            if (declared.isMirrored() && stream.hasInterestRetention() && !context.isUndecided()) {
+                changes.edit(stream, StreamForms.frozen(declared), Lists.concat(PARKING_SETTINGS, RETENTION));
+            } else if (stream.acceptsWrites()) {
+                changes.edit(stream, StreamForms.parked(declared), PARKING_SETTINGS);
             }
             // The consumers of a stream without a mirror continue, so that workers can drain a queue.
             if (declared.isMirrored()) {
@@ -65,7 +72,7 @@ public record RoleChanges(StageContext context) {
             SiteStream stream = context.here(declared).orElse(null);
             if (stream != null && !stream.hasLeader() && stream.acceptsWrites()) {
                 StreamChanges.Builder changes = context.newChanges();
-                changes.edit(stream, StreamForms.parked(declared), StreamForms.PARKING_SETTINGS);
+                changes.edit(stream, StreamForms.parked(declared), PARKING_SETTINGS);
                 for (StreamAction edit : changes.build().actions()) {
                     configs.put(stream.id(), StreamEdit.apply(stream.config(), edit.settingChanges()));
                 }
@@ -154,20 +161,31 @@ public record RoleChanges(StageContext context) {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec declared : context.declaredStreams()) {
             SiteStream stream = context.here(declared).orElse(null);
-            if ((stream != null && stream.isMirror()) || !requireSoleWriter(declared, changes)) {
+            // Clients that have not moved yet can create a stream in the other site, with a new name or with one that
+            // is open here.
+            boolean needsOpening =
+                    !StreamForms.isOfApplication(declared) || (stream != null && !stream.acceptsWrites());
+            if ((stream != null && stream.isMirror()) || (needsOpening && !requireSoleWriter(declared, changes))) {
                 continue;
             }
             SettingOverrides saved = overrides.getOrDefault(StreamId.of(declared), SettingOverrides.NONE);
-            if (stream == null) {
+            if (stream == null && needsOpening) {
                 changes.create(saved.applyTo(declared));
-            } else if (changes.requireLeader(context.site(), stream)) {
-                if (stream.isParked() || hasRecords(stream)) {
+            } else if (stream != null && changes.requireLeader(context.site(), stream)) {
+                if ((stream.isParked() || hasRecords(stream)) && !awaitsConsumers(stream, declared)) {
                     open(stream, declared, saved, Optional.ofNullable(unsaved.get(stream.id())), changes);
                 }
                 resumeConsumers(stream, declared, changes);
             }
         }
         return changes.build();
+    }
+
+    /** An interest stream discards at its opening what no consumer needs, so the declared ones are created first. */
+    private static boolean awaitsConsumers(SiteStream stream, StreamSpec declared) {
+        return MirrorFeed.isNeededBy(declared)
+                && declared.presentConsumers().stream()
+                        .anyMatch(consumer -> stream.consumer(consumer.name()).isEmpty());
     }
 
     /** Returns whether a stream has records in its metadata. */
@@ -196,7 +214,7 @@ public record RoleChanges(StageContext context) {
         }
         // A former origin has kept all other settings. A stream without a mirror has been parked for a whole epoch.
         return declared.isMirrored()
-                ? StreamForms.INPUT_SETTINGS
+                ? Lists.concat(StreamForms.INPUT_SETTINGS, MirrorFeed.isNeededBy(declared) ? RETENTION : List.of())
                 : Lists.concat(StreamForms.INPUT_SETTINGS, overrides.settings());
     }
 
@@ -212,12 +230,14 @@ public record RoleChanges(StageContext context) {
                         stream.id(), consumer.name(), ConsumerEdit.creation(consumer))));
     }
 
+    /** Creates those of declared streams. Each checkpoint creates the others. */
     public StreamChanges createMirrors() {
         StreamChanges.Builder changes = context.newChanges();
         context.declaredStreams().stream()
-                .filter(declared ->
-                        declared.isMirrored() && context.here(declared).isEmpty())
-                .forEach(declared -> changes.create(StreamForms.mirror(declared, context.otherSite())));
+                .filter(declared -> declared.isMirrored()
+                        && !StreamForms.isOfApplication(declared)
+                        && context.here(declared).isEmpty())
+                .forEach(declared -> changes.create(context.mirrorOf(declared)));
         return changes.build();
     }
 }

@@ -40,6 +40,12 @@ public record SettingOverrides(SortedMap<String, Values> bySetting) {
     private static final String DUPLICATE_WINDOW = "duplicate_window";
     private static final String MAX_AGE = "max_age";
     private static final String MAX_PER_SUBJECT = "max_msgs_per_subject";
+    private static final Set<String> LIMITS =
+            Set.of(MAX_AGE, MAX_PER_SUBJECT, "max_msg_size", "max_msgs", "max_bytes", "max_consumers");
+
+    /** Without these, a mirror rejects or misreads messages. */
+    private static final Set<String> FLAGS = Set.of("allow_msg_ttl", "allow_rollup_hdrs");
+
     private static final JsonNode ABSENT = MissingNode.getInstance();
 
     /** The topology decides where a stream is, and what it copies. Another retention could discard messages. */
@@ -145,13 +151,16 @@ public record SettingOverrides(SortedMap<String, Values> bySetting) {
         return only(setting -> {
             JsonNode live = Objects.requireNonNull(bySetting.get(setting)).live();
             long limit = config.path(setting).asLong();
-            return switch (setting) {
-                case "allow_msg_ttl", "allow_rollup_hdrs" -> live.asBoolean();
-                case MAX_AGE, MAX_PER_SUBJECT, "max_msg_size" ->
-                    limit > 0 && (live.asLong() <= 0 || live.asLong() > limit);
-                default -> false;
-            };
+            if (FLAGS.contains(setting)) {
+                return live.asBoolean() && !config.path(setting).asBoolean();
+            }
+            return LIMITS.contains(setting) && limit > 0 && (live.asLong() <= 0 || live.asLong() > limit);
         });
+    }
+
+    /** Returns those that decide which messages a stream keeps. */
+    public SettingOverrides ofLimits() {
+        return only(setting -> LIMITS.contains(setting) || FLAGS.contains(setting));
     }
 
     /** Leaves out the settings whose declarations have changed since, and the flags that the stream cannot give up. */

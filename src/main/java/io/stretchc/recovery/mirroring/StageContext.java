@@ -1,18 +1,24 @@
 package io.stretchc.recovery.mirroring;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +32,10 @@ import java.util.stream.Stream;
  * @param view the site, the roles to work towards, and the streams to leave alone
  */
 public record StageContext(MirroredTopology topology, SiteView view, MirroredState state) {
+    /** Adds the streams of applications to the topology. They then count as declared. */
+    public StageContext {
+        topology = new ApplicationStreams(topology, state).addToTopology();
+    }
 
     public StageContext forOtherSite() {
         return new StageContext(topology, SiteView.of(otherSite(), roles()), state);
@@ -87,7 +97,7 @@ public record StageContext(MirroredTopology topology, SiteView view, MirroredSta
                         .anyMatch(declared -> here(declared)
                                 .map(StageContext::isInactive)
                                 .orElseGet(() -> there(declared)
-                                        .filter(other -> !other.isMirror())
+                                        .filter(other -> !other.isMirror() && !StreamForms.isOfApplication(declared))
                                         .isPresent()));
     }
 
@@ -156,6 +166,19 @@ public record StageContext(MirroredTopology topology, SiteView view, MirroredSta
         public boolean hasLeaders() {
             return origin.hasLeader() && mirror.hasLeader();
         }
+
+        /** Returns the settings of the origin that only a new mirror can follow. */
+        public List<String> findFixedDifferences() {
+            JsonNode original = JsonText.parseOrMissing(origin.config());
+            JsonNode copied = JsonText.parseOrMissing(mirror.config());
+            var settings = new ArrayList<>(Stream.of(StreamRequest.REPLICAS, "storage", "persist_mode")
+                    .filter(name -> !ApiValues.areEquivalent(name, original.path(name), copied.path(name)))
+                    .toList());
+            if (origin.hasInterestRetention() != copied.path("mirror").has("consumer")) {
+                settings.add("retention");
+            }
+            return settings;
+        }
     }
 
     public List<Pair> mirrors() {
@@ -169,11 +192,29 @@ public record StageContext(MirroredTopology topology, SiteView view, MirroredSta
                 .toList();
     }
 
-    /** Returns the streams that should be mirrors in this site, but are not. */
+    /** Returns the form of a mirror in this site. It has the limits of its origin, even if they are not the declared ones. */
+    public StreamSpec mirrorOf(StreamSpec declared) {
+        StreamSpec live = there(declared)
+                .filter(SiteStream::acceptsWrites)
+                .map(origin -> SettingOverrides.find(declared, origin, Optional.empty())
+                        .ofLimits()
+                        .applyTo(declared))
+                .orElse(declared);
+        return StreamForms.mirror(live, otherSite());
+    }
+
+    /** Returns the context with only the streams that applications have created. */
+    public StageContext ofApplications() {
+        return narrowedTo(StreamForms::isOfApplication);
+    }
+
+    /** Returns the streams that should be mirrors in this site, but are not, and those of applications that have no successor. */
     public List<SiteStream> formerOrigins() {
         return declaredStreams().stream()
                 .filter(stream -> stream.isMirrored()
-                        && there(stream).filter(other -> !other.isMirror()).isPresent())
+                        && there(stream)
+                                .map(other -> !other.isMirror())
+                                .orElseGet(() -> StreamForms.isOfApplication(stream)))
                 .flatMap(stream -> here(stream).stream())
                 .filter(stream -> !stream.isMirror())
                 .toList();

@@ -62,6 +62,16 @@ public record ApprovalLimits(
         REPLICATE_INTEREST_STREAMS("A new replica of an interest stream can discard unconsumed messages. That risk"
                 + " includes undeclared streams that this plan does not list, such as those created meanwhile."),
 
+        /** A failover starts servers whose stores the commands of the {@code lifecycle} cannot set aside. */
+        @JsonProperty("confirmed_empty_stores")
+        CONFIRMED_EMPTY_STORES(
+                "`lifecycle` has no `set_aside` command. Check that the servers which must start with an empty"
+                        + " store have one, before you pass `--stores-empty`."),
+        /** A failover backs up stores, but the {@code lifecycle} has no command for that. */
+        @JsonProperty("confirmed_store_backups")
+        CONFIRMED_STORE_BACKUPS(
+                "`lifecycle` has no `copy` command. Back up the stores of the step `copy-stores` before you"
+                        + " pass `--copies-made`."),
         /** The steps belong to a stage of mirrored clusters, whose own check covers their messages and consumers. */
         @JsonProperty("risks_of_stage")
         RISKS_OF_STAGE("The approval of the stage covers what these steps do to messages and consumers.");

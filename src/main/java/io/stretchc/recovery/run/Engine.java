@@ -341,7 +341,10 @@ public final class Engine {
             }
             if (sinceWaitReport.exceeds(WAIT_REPORT_INTERVAL)) {
                 sinceWaitReport.restart();
-                session.reportWait(running.get(0).currentStep().describeWait(snapshot));
+                String others = running.size() > 1
+                        ? " (" + session.describeProgress() + ", " + running.size() + " are running)"
+                        : "";
+                session.reportWait(running.get(0).currentStep().describeWait(snapshot) + others);
             }
             pollInterval = advanced.isEmpty() ? increase(pollInterval) : INITIAL_POLL_INTERVAL;
             idleTime = sleepUntilReply(pollInterval);

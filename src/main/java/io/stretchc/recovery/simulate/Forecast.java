@@ -2,6 +2,7 @@ package io.stretchc.recovery.simulate;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
@@ -11,7 +12,6 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,10 +47,9 @@ public record Forecast(PlanInput input, ClusterSnapshot observed, List<Plan> pla
     /** Returns the cluster after some of its streams were replaced. */
     public Forecast afterReplacing(List<PendingReplacement> replacements) {
         ClusterSnapshot before = input.snapshot();
-        var streams = new ArrayList<>(before.streams());
+        List<StreamState> streams = before.streams();
         for (PendingReplacement replacement : replacements) {
-            streams.removeAll(replacement.parts());
-            streams.add(replacement.forecast());
+            streams = replacement.forecast(streams);
         }
         return with(input.withSnapshot(before.with(before.servers(), before.meta(), streams)));
     }

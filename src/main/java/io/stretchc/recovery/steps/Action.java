@@ -213,6 +213,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return null;
     }
 
+    /** Returns the Raft groups in which the server may not campaign afterwards; empty if the action does not set them. */
+    default Optional<List<String>> campaignBan() {
+        return Optional.empty();
+    }
+
     /** Returns the server that the action starts. */
     default @Nullable ServerName startedServer() {
         return is(Trait.STARTS_SERVER) ? server() : null;

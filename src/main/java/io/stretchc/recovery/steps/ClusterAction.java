@@ -360,7 +360,9 @@ public sealed interface ClusterAction extends Action {
     record MoveMetaLeader(@JsonProperty("preferred") List<ServerName> preferredLeaders) implements ClusterAction {
         @Override
         public String title() {
-            return "Move the meta leader to " + NameLists.joinAlternatives(preferredLeaders);
+            return preferredLeaders.isEmpty()
+                    ? "Make the meta leader step down"
+                    : "Move the meta leader to " + NameLists.joinAlternatives(preferredLeaders);
         }
 
         @Override

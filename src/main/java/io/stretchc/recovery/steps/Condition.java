@@ -10,7 +10,8 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A precondition or postcondition of a {@link Step}. It is evaluated on a snapshot alone. */
-public sealed interface Condition permits ServerCondition, MetaCondition, StreamCondition, Condition.OfServers {
+public sealed interface Condition
+        permits ServerCondition, MetaCondition, StandInCondition, StreamCondition, Condition.OfServers {
     /** Calls the visitor's method for this kind of condition. */
     <R> R accept(Visitor<R> visitor);
 
@@ -223,6 +224,12 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         R metaLeaderAmong(MetaCondition.MetaLeaderAmong condition);
 
         R quorumWithout(MetaCondition.QuorumWithout condition);
+
+        R youngGroupsProtected(StandInCondition.YoungGroupsProtected condition);
+
+        R bannedGroupsLed(StandInCondition.BannedGroupsLed condition);
+
+        R mayCampaign(StandInCondition.MayCampaign condition);
 
         R replicaHasSequence(StreamCondition.ReplicaHasSequence condition);
 

@@ -138,17 +138,6 @@ public sealed interface MetaCondition extends Condition {
         }
 
         /**
-         * Requires all entries, which takes at most a minute only if the log has stopped growing.
-         *
-         * @param postponing the servers that are configured to write no Raft snapshot of a short log
-         */
-        public static MetaSnapshotSaved ofAllEntries(
-                List<ServerName> servers, ClusterSnapshot snapshot, List<ServerName> postponing) {
-            return new MetaSnapshotSaved(
-                    servers, 0, findAssumptions(servers, snapshot, MetaSnapshotSaved::lacksReportOfLog, postponing));
-        }
-
-        /**
          * Requires the entries that exist now. While there is a meta leader, applications keep adding others. If all are
          * saved, the servers may not have been asked for an index.
          */

@@ -14,7 +14,10 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.Stored;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,14 +25,27 @@ import java.util.Set;
  *
  * @param role the role, which selects the configuration file; a stand-in has the name of a lost server
  * @param blank whether the server must start with an empty store
+ * @param bannedGroups the Raft groups in which a stand-in may not campaign; see {@link YoungGroups}
  */
 @JsonTypeName("start_server")
 public record StartServer(
         @JsonProperty("server") ServerName server,
         @JsonProperty("role") Role role,
         @JsonProperty("site") SiteName site,
-        @JsonProperty("blank") boolean blank)
+        @JsonProperty("blank") boolean blank,
+
+        @JsonProperty("no_campaign_in") @Stored(optional = true)
+        List<String> bannedGroups)
         implements Action.OnServer {
+    public StartServer(ServerName server, Role role, SiteName site, boolean blank) {
+        this(server, role, site, blank, List.of());
+    }
+
+    @Override
+    public Optional<List<String>> campaignBan() {
+        return role == Role.STAND_IN && blank ? Optional.of(bannedGroups) : Optional.empty();
+    }
+
     @Override
     public String title() {
         return "Start " + NameLists.describeServer(role, server) + " in site " + site + (blank ? " (empty store)" : "");

@@ -1,5 +1,6 @@
 package io.stretchc.render.plan;
 
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
@@ -10,6 +11,8 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,8 +24,16 @@ import java.util.stream.Stream;
  * @param atRisk what can be lost
  * @param cause the reason for that, in a few words
  * @param explanation the planner's sentences, which may include advice
+ * @param count how many streams or consumers it stands for
  */
-record LossRow(String name, Severity severity, String messages, String atRisk, String cause, String explanation) {
+record LossRow(
+        String name, Severity severity, String messages, String atRisk, String cause, String explanation, int count) {
+    /** From this many rows on, totals come first, and each cause is explained once. */
+    private static final int MANY = 6;
+
+    LossRow(String name, Severity severity, String messages, String atRisk, String cause, String explanation) {
+        this(name, severity, messages, atRisk, cause, explanation, 1);
+    }
 
     /** How much is at stake, the worst first. */
     enum Severity {
@@ -73,6 +84,24 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
                 effect.summarize(),
                 text.cause(),
                 text.explanation() + " " + effect.remedy());
+    }
+
+    /** Returns a sentence with the number of streams or consumers for each cause; empty if the rows are few. */
+    static Optional<String> describeTotals(List<LossRow> rows, String noun) {
+        if (rows.size() < MANY) {
+            return Optional.empty();
+        }
+        return Optional.of(Grouping.byKey(rows, LossRow::cause).stream()
+                .map(same -> Messages.formatCount(
+                                same.stream().mapToInt(LossRow::count).sum(), noun) + " ("
+                        + same.get(0).cause() + ")")
+                .collect(Collectors.joining(", ", "In total: ", ".")));
+    }
+
+    /** Returns the rows in groups that share a paragraph: those with the same text, or among many, with the same cause. */
+    static List<List<LossRow>> groupByExplanation(List<LossRow> rows, boolean mayAbridge) {
+        return Grouping.byKey(
+                rows, row -> mayAbridge && rows.size() >= MANY ? row.severity + row.cause : row.explanation);
     }
 
     boolean losesData() {
@@ -176,7 +205,13 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
             case WAITS -> row(loss, Severity.UNAVAILABLE, "none if its servers rejoin", "no delivery until then");
         };
         return new LossRow(
-                nameOf(loss, plan), row.severity, "", row.atRisk, row.cause, plan.withAccountNames(row.explanation));
+                nameOf(loss, plan),
+                row.severity,
+                "",
+                row.atRisk,
+                row.cause,
+                plan.withAccountNames(row.explanation),
+                Math.max(1, loss.consumers().size()));
     }
 
     private static LossRow row(ConsumerLoss loss, Severity severity, String atRisk, String cause) {

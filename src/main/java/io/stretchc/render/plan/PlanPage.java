@@ -64,7 +64,8 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
 
     record LossTable<S>(
             @JsonProperty("rows") List<LossVariables<S>> rows,
-            @JsonProperty("notes") List<S> notes) {}
+            @JsonProperty("notes") List<S> notes,
+            @JsonProperty("totals") List<S> totals) {}
 
     record LossVariables<S>(
             @JsonProperty("name") String name,
@@ -119,8 +120,8 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
                 formatAll(plan.findLeftOut().map(LeftOut::describe).stream().toList()),
                 formatAll(PlanChanges.of(plan).describeUnlisted(listedChanges().size())),
                 formatSentence.apply(PlanDescriptions.describeEmptyLossReport(plan)),
-                buildLossTable(LossRow.ofStreams(plan), "stream"),
-                buildLossTable(LossRow.ofConsumers(plan), "row"),
+                buildLossTable(LossRow.ofStreams(plan), "stream", "stream"),
+                buildLossTable(LossRow.ofConsumers(plan), "consumer", "row"),
                 OwnerTasks.groupAll(plan, MAX_ROWS).stream()
                         .map(this::buildOwnerTasks)
                         .toList(),
@@ -148,12 +149,14 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
                 formatSentence.apply(group.summary()), group.commands(), Markdown.fenceFor(group.commands()));
     }
 
-    private LossTable<S> buildLossTable(List<LossRow> rows, String noun) {
+    private LossTable<S> buildLossTable(List<LossRow> rows, String counted, String noun) {
         List<String> notes = rows.size() > MAX_ROWS
                 ? List.of(PlanDescriptions.describeOmitted(rows.size() - MAX_ROWS, noun))
                 : List.of();
         return new LossTable<>(
-                rows.stream().limit(MAX_ROWS).map(this::buildLoss).toList(), formatAll(notes));
+                rows.stream().limit(MAX_ROWS).map(this::buildLoss).toList(),
+                formatAll(notes),
+                formatAll(LossRow.describeTotals(rows, counted).stream().toList()));
     }
 
     private LossVariables<S> buildLoss(LossRow row) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 public record TextPlanLosses(Plan plan, Screen screen, int maxRows) {
     private static final String INDENT = "  ";
+    private static final int MAX_NAMES = 3;
 
     public String render() {
         List<LossRow> streams = LossRow.ofStreams(plan);
@@ -39,13 +40,19 @@ public record TextPlanLosses(Plan plan, Screen screen, int maxRows) {
         shown(rows)
                 .forEach(row -> table.addRow(
                         Messages.escapeControls(row.name()), row.messages(), highlightRisk(row), row.cause()));
-        return table.render(INDENT) + renderOmitted(rows, "stream") + renderExplanations(rows);
+        return renderTotals(rows, "stream")
+                + table.render(INDENT)
+                + renderOmitted(rows, "stream")
+                + renderExplanations(rows);
     }
 
     private String renderConsumers(List<LossRow> rows) {
         TextTable table = screen.newTable().addRow("CONSUMER", "AT RISK", "CAUSE");
         shown(rows).forEach(row -> table.addRow(Messages.escapeControls(row.name()), highlightRisk(row), row.cause()));
-        return table.render(INDENT) + renderOmitted(rows, "row") + renderExplanations(rows);
+        return renderTotals(rows, "consumer")
+                + table.render(INDENT)
+                + renderOmitted(rows, "row")
+                + renderExplanations(rows);
     }
 
     /** Colours each word by itself, because the cell may be wrapped between words. */
@@ -65,11 +72,32 @@ public record TextPlanLosses(Plan plan, Screen screen, int maxRows) {
     }
 
     private String renderExplanations(List<LossRow> rows) {
-        String explanations = shown(rows).stream()
+        List<LossRow> explained = rows.stream()
                 .filter(row -> row.severity() != LossRow.Severity.NONE)
-                .map(row -> paragraph(INDENT + INDENT, row.name() + ": " + row.explanation()))
-                .collect(Collectors.joining());
+                .toList();
+        String explanations =
+                LossRow.groupByExplanation(explained, /* mayAbridge= */ maxRows < Integer.MAX_VALUE).stream()
+                        .map(group -> paragraph(INDENT + INDENT, explain(group)))
+                        .collect(Collectors.joining());
         return explanations.isEmpty() ? "" : "\n" + explanations;
+    }
+
+    private static String explain(List<LossRow> group) {
+        LossRow first = group.get(0);
+        if (group.size() == 1) {
+            return first.name() + ": " + first.explanation();
+        }
+        boolean isSameText = group.stream().allMatch(row -> row.explanation().equals(first.explanation()));
+        return isSameText
+                ? Messages.joinAbbreviated(group.stream().map(LossRow::name).toList(), MAX_NAMES, MAX_NAMES) + ": "
+                        + first.explanation()
+                : first.name() + ", and likewise " + (group.size() - 1) + " more: " + first.explanation();
+    }
+
+    private String renderTotals(List<LossRow> rows, String noun) {
+        return LossRow.describeTotals(rows, noun)
+                .map(totals -> paragraph(INDENT, totals))
+                .orElse("");
     }
 
     private List<LossRow> shown(List<LossRow> rows) {

@@ -16,6 +16,7 @@ import io.stretchc.recovery.steps.DestinationLimit;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.steps.StandInCondition;
 import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamParked;
@@ -82,6 +83,22 @@ public record ShellChecks(Plan plan, ShellContexts contexts) implements Conditio
                 condition.throughIndex() > 0
                         ? "Wait until the plan is at least one minute old."
                         : "Wait for one minute, unless no stream or consumer was created, changed or deleted in the last minute.");
+    }
+
+    @Override
+    public ShellCheck youngGroupsProtected(StandInCondition.YoungGroupsProtected condition) {
+        return manual("Wait for one minute, unless no stream or consumer was created or moved in the last minute.");
+    }
+
+    @Override
+    public ShellCheck bannedGroupsLed(StandInCondition.BannedGroupsLed condition) {
+        return manual("See the leaders in `nats stream report` and `nats consumer report`.");
+    }
+
+    @Override
+    public ShellCheck mayCampaign(StandInCondition.MayCampaign condition) {
+        return manual("No tag may begin with `_stretchc.ban:` in "
+                + serverRequestHint("server request variables", condition.server()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.stretchc.render.stages;
 
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.stages.replace.AccountMove;
+import io.stretchc.recovery.stages.replace.ParkedPredecessor;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,14 @@ record ReplacementText(StreamReplacement replacement) {
         sentences.add(Messages.format("""
                 Its %s [message|messages] and its durable consumers are copied, with their sequences and positions. It is \
                 deleted once the copy was compared with it. Until the copy accepts writes, a failure restores it.""", replacement.messages()));
+        if (replacement.renamesParked()) {
+            sentences.add(Messages.format(
+                    """
+        The stream `%s` that a failover has parked is first renamed to `%s`, with its messages and consumers. Delete it \
+        when you have read the messages that were never mirrored.""",
+                    replacement.stream().name(),
+                    ParkedPredecessor.nameOf(replacement.stream().name())));
+        }
         AccountMove move = replacement.move();
         sentences.addAll(
                 move == null

@@ -105,7 +105,7 @@ final class MetaSnapshotSavedTest {
 
     @Test
     void aPlanThatGotNoReportWaitsForOneSnapshotIntervalAndSaysSo() {
-        var condition = MetaSnapshotSaved.ofAllEntries(SERVERS, at("12:00:00", "2.12.15", null), List.of());
+        var condition = MetaSnapshotSaved.ofPresentEntries(SERVERS, at("12:00:00", "2.12.15", null), List.of());
 
         assertThat(condition.describeAssumption()).isPresent();
         assertThat(condition.holds(at("12:01:00", "2.12.15", null))).isFalse();
@@ -116,7 +116,7 @@ final class MetaSnapshotSavedTest {
 
     @Test
     void aPlanThatGotAReportNeverAssumesOne() {
-        var condition = MetaSnapshotSaved.ofAllEntries(
+        var condition = MetaSnapshotSaved.ofPresentEntries(
                 SERVERS, at("12:00:00", "2.12.15", new ServerState.MetaLog(9, 1)), List.of());
 
         assertThat(condition.describeAssumption()).isEmpty();
@@ -137,7 +137,7 @@ final class MetaSnapshotSavedTest {
 
     @Test
     void timeNeverSufficesForAServerThatPostponesItsSnapshots() {
-        var condition = MetaSnapshotSaved.ofAllEntries(SERVERS, at("12:00:00", "2.12.15", null), SERVERS);
+        var condition = MetaSnapshotSaved.ofPresentEntries(SERVERS, at("12:00:00", "2.12.15", null), SERVERS);
 
         assertThat(condition.holds(at("13:00:00", "2.12.15", null))).isFalse();
         assertThat(condition.holds(savedAt("12:30:00", at("13:00:00", "2.12.15", null))))

@@ -313,7 +313,8 @@ public final class StatusReader {
                 .filter(stream -> OfflineClusters.isParked(snapshot, stream))
                 .map(stream -> Messages.format("""
                         Stream `%s` is parked since a failover, and can have messages that its replacement lacks. When you
-                        have read them, declare it with `state: absent`.""", StreamPath.of(stream.account(), stream.name())));
+                        have read them, declare it with `state: absent`. To give its name back to the replacement, declare it
+                        with `renamed_from`.""", StreamPath.of(stream.account(), stream.name())));
         return inputs.splitBrain() == null ? Stream.concat(survey.describeWritableClusters().stream(), parked) : parked;
     }
 

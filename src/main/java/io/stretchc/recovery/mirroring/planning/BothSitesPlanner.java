@@ -5,6 +5,7 @@ import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.RoleChanges;
 import io.stretchc.recovery.mirroring.SitePlanner;
@@ -12,6 +13,7 @@ import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.status.UnsupportedStreams;
 import io.stretchc.recovery.mirroring.sync.ConsumerCopies;
+import io.stretchc.recovery.mirroring.sync.DeletedOrigins;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
@@ -19,6 +21,7 @@ import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.stages.StagedPlan;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Plans for a primary that runs or is new, and a standby that runs, is new, or can be started. */
@@ -35,13 +38,15 @@ final class BothSitesPlanner {
      *
      * @param roles those that the sites have recorded, or will at their first deployment
      */
-    BothSitesPlanner(MirroredPlanner.Input input, SiteRoles roles, PlanDraft draft) {
+    BothSitesPlanner(MirroredPlanner.Input input, SiteRoles roles, PlanDraft draft) throws QueryFault {
         this.topology = input.topology();
         this.draft = draft;
         this.handover = new Handover(input, roles, draft);
         this.primary = new StageContext(topology, SiteView.of(roles.primary(), roles), input.state());
         this.standby = primary.forOtherSite();
-        this.checks = new StandbyChecks(standby, input.sites().history());
+        this.checks = new StandbyChecks(
+                new DeletedOrigins(standby, input.sites().history()).withoutProven(),
+                input.sites().history());
     }
 
     /**
@@ -55,9 +60,11 @@ final class BothSitesPlanner {
             draft.addSitePlan(SiteView.denyingWrites(standby.site()));
             handover.addCompletion();
             draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(standby.site()));
-            List<Refusal> refusals = checks.findDeletingDeclarations();
+            List<Refusal> refusals = isSwitchover() ? List.of() : checks.findDeletingDeclarations();
             return finishAfterCompletion(
-                    refusals.isEmpty() ? draft.tryAddSitePlan(afterCompletion(primary.viewOfOpenStreams())) : refusals);
+                    refusals.isEmpty()
+                            ? draft.tryAddSitePlan(withoutResets(afterCompletion(primary.viewOfOpenStreams())))
+                            : refusals);
         }
         if (handover.isUnfinished()) {
             handover.addCompletion();
@@ -71,13 +78,24 @@ final class BothSitesPlanner {
     /** Returns the refusals, after the first of which nothing is added. */
     private List<Refusal> tryAddSitePlans(SiteView standbyView, SiteView primaryView) throws QueryFault {
         List<Refusal> refusals = checks.findEndangeredMirrors();
-        if (refusals.isEmpty() && (isSwitchover() || handover.isUnfinished())) {
+        if (refusals.isEmpty() && !isSwitchover() && handover.isUnfinished()) {
             refusals = checks.findDeletingDeclarations();
         }
         if (refusals.isEmpty()) {
-            refusals = tryAddStandbyPlan(standbyView);
+            refusals = tryAddStandbyPlan(withoutResets(standbyView));
         }
-        return refusals.isEmpty() ? draft.tryAddSitePlan(primaryView) : refusals;
+        return refusals.isEmpty() ? draft.tryAddSitePlan(withoutResets(primaryView)) : refusals;
+    }
+
+    /** A switchover keeps the settings that the primary has, since nothing tells an edit from what an application has set. */
+    private SiteView withoutResets(SiteView view) {
+        Set<StreamId> differing = Set.copyOf(findKeptSettings());
+        return new StageContext(topology, view, primary.state())
+                .viewWithout(declared -> differing.contains(StreamId.of(declared)));
+    }
+
+    private List<StreamId> findKeptSettings() {
+        return isSwitchover() ? checks.findDifferingFromDeclaration() : List.of();
     }
 
     /** The plan of a site with damaged replicas only repairs them, but those of former origins are gone when it runs. */
@@ -157,6 +175,11 @@ final class BothSitesPlanner {
             // These do most of the work of the same stages in the switchover, while clients can still write.
             draft.add(Stage.Kind.AWAIT_MIRRORS, standby.view());
             draft.add(Stage.Kind.COPY_CONSUMERS, standby.view());
+        }
+        if (!findKeptSettings().isEmpty()) {
+            draft.warn(new MirroringWarning.FurtherChangesDeferred(Messages.format(
+                    "%s [keeps|keep] the settings that [it has|they have] in site `%s`, which differ from the topology.",
+                    findKeptSettings(), primary.site())));
         }
         handover.addSwitchover();
         return draft.finish(

@@ -3,6 +3,7 @@ package io.stretchc.recovery.mirroring.planning;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.MirrorFeed;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.mirroring.StageContext;
@@ -79,6 +80,9 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
         warnOfMirrors(SurplusAtOpening.DISCARDS_OLDEST::isCausedBy, MirroringWarning.LimitsDiscardAtOpening::new);
         warnOfMirrors(SurplusAtOpening.REJECTS_WRITES::isCausedBy, MirroringWarning.LimitsRejectAtOpening::new);
         warnOfMirrors(SurplusAtOpening.FILLS_OBJECT_STORE::isCausedBy, MirroringWarning.UnreferencedChunksPurged::new);
+        warnOfMirrors(
+                (declared, mirror) -> MirrorFeed.isNeededBy(declared),
+                MirroringWarning.UnclaimedMessagesDiscarded::new);
         warnOfMirrors((declared, mirror) -> mirror.isObjectStore(), MirroringWarning.FormerObjectNamesRemoved::new);
         warnOfMirrors(
                 (declared, mirror) -> mirror.stored().replicas() != ReplicaAgreement.COMPLETE,

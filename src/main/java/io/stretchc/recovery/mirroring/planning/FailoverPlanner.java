@@ -5,6 +5,7 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.mirroring.ApplicationStreams;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.SitePlanner;
 import io.stretchc.recovery.mirroring.StageContext;
@@ -156,11 +157,12 @@ final class FailoverPlanner {
 
     /** One stream without a quorum must not keep the others from accepting writes. */
     private List<String> findLeaderless(SiteState site) {
-        List<StreamSpec> leaderless = input.topology().source().streams().stream()
-                .filter(declared -> site.find(StreamId.of(declared))
-                        .filter(stream -> !stream.hasLeader())
-                        .isPresent())
-                .toList();
+        List<StreamSpec> leaderless = new ApplicationStreams(input.topology(), input.state())
+                .addToTopology().source().streams().stream()
+                        .filter(declared -> site.find(StreamId.of(declared))
+                                .filter(stream -> !stream.hasLeader())
+                                .isPresent())
+                        .toList();
         draft.addOutlooks(leaderless.stream()
                 .map(stream -> StreamOutlook.ofFailover(StreamId.of(stream), StreamOutlook.Outcome.UNAVAILABLE))
                 .toList());

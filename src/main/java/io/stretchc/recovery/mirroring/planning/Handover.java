@@ -4,7 +4,6 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
-import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.mirroring.RoleChanges;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.StandbyGuards;
@@ -153,7 +152,7 @@ final class Handover {
 
     /** Adds the stages that give a standby its mirrors and the positions of the consumers. */
     void addMirroring(SiteView site) {
-        if (topology.source().streams().stream().anyMatch(StreamSpec::isMirrored)) {
+        if (topology.mirrorsAnyStream()) {
             Stream.of(Stage.Kind.CREATE_MIRRORS, Stage.Kind.AWAIT_MIRRORS, Stage.Kind.COPY_CONSUMERS)
                     .forEach(kind -> draft.add(kind, site));
         }
@@ -161,8 +160,7 @@ final class Handover {
 
     /** Adds the stages that a plan without a switchover needs for stretchc's own streams and records. */
     void addUpkeep() {
-        boolean addsMirroring =
-                !draft.isEmpty() && topology.source().streams().stream().anyMatch(StreamSpec::isMirrored);
+        boolean addsMirroring = !draft.isEmpty() && topology.mirrorsAnyStream();
         if (!addsMirroring && !new StandbyGuards(standby).findOutdated().isEmpty()) {
             draft.add(Stage.Kind.CREATE_MIRRORS, standby.view());
             draft.warn(new MirroringWarning.GuardsChange(standby.site()));

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring.planning;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamUpdateRules;
@@ -84,12 +85,33 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
                 .toList();
     }
 
+    /** Returns the open streams of the primary whose settings, or those of a consumer, a plan would change. */
+    List<StreamId> findDifferingFromDeclaration() {
+        return standby.declaredStreams().stream()
+                .filter(declared -> !StreamForms.isOfApplication(declared))
+                .filter(declared -> standby.there(declared)
+                        .filter(origin -> origin.acceptsWrites() && differs(origin, declared))
+                        .isPresent())
+                .map(StreamId::of)
+                .toList();
+    }
+
+    private static boolean differs(SiteStream origin, StreamSpec declared) {
+        return !StreamEdit.changes(origin.config(), declared, List.of()).isEmpty()
+                || declared.presentConsumers().stream()
+                        .anyMatch(consumer -> origin.consumer(consumer.name())
+                                .filter(live -> !ConsumerEdit.changes(live.config(), declared, consumer, List.of())
+                                        .isEmpty())
+                                .isPresent());
+    }
+
     /**
      * Refuses for each declaration that would delete messages of the primary. An application may have raised that limit, and
      * a change of roles keeps both its settings and its messages.
      */
     List<Refusal> findDeletingDeclarations() {
         return standby.declaredStreams().stream()
+                .filter(declared -> !StreamForms.isOfApplication(declared))
                 .flatMap(declared ->
                         standby.there(declared).filter(SiteStream::hasLeader).filter(SiteStream::acceptsWrites).stream()
                                 .flatMap(origin -> findDeletingChanges(declared, origin)
@@ -108,8 +130,8 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
         return Refusal.of(
                 Refusal.Reason.PRECONDITION_UNMET,
                 """
-                The declared `%s` of `%s` is lower than that in the primary `%s`, and can delete messages. A switchover or \
-                failback does not make that change.
+                The declared `%s` of `%s` is lower than that in the primary `%s`, and can delete messages. A \
+                        failback does not make that change.
 
                 To keep the messages, declare the value that `stretchc drift TOPOLOGY` shows. To delete them, set `primary: %s`, and apply that plan first.""",
                 change.name(),

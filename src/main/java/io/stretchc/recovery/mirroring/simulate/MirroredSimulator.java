@@ -5,6 +5,7 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.mirroring.ApplicationStreams;
 import io.stretchc.recovery.mirroring.stages.Coordinator;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SiteStream;
@@ -66,7 +67,11 @@ public final class MirroredSimulator extends SimulatedSites {
      * @throws IllegalStateException if a step violates a rule, which is a bug of the planner
      */
     public static Optional<Refusal> findObstacle(StagedPlan plan, MirroredTopology topology, MirroredState state) {
-        var simulator = new MirroredSimulator(topology, state);
+        // The streams of applications come and go, and no plan lists them.
+        Set<StreamId> ofApplications = new ApplicationStreams(topology, state).findIds();
+        var sites = new TreeMap<>(state.sites());
+        sites.replaceAll((name, site) -> site.without(ofApplications));
+        var simulator = new MirroredSimulator(topology, new MirroredState(state.time(), sites, state.unreachable()));
 
         if (plan.lostSite() != null) {
             simulator.running().remove(plan.lostSite());

@@ -45,6 +45,10 @@ class SimulatedControlStreams implements ControlStreams {
         listRecords(site, account, keyPattern).forEach(records(site, account)::remove);
     }
 
+    /** A simulated mirror needs no consumer. */
+    @Override
+    public void saveFeed(SiteName site, StreamSpec stream) {}
+
     @Override
     public void saveGuard(SiteName site, StreamSpec guard) throws QueryFault {
         streamsOf(site).put(StreamId.of(guard), SimulatedStream.of(guard));

@@ -125,7 +125,8 @@ public abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                                 CheckResult.YES,
                                 identities,
                                 describeProcesses(site),
-                                countRespondingServers(site)));
+                                countRespondingServers(site),
+                                Set.of()));
             } else {
                 unreachable.put(site, "");
             }

@@ -7,6 +7,7 @@ import io.stretchc.recovery.mirroring.Sites;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.Checkpoint;
 import io.stretchc.recovery.mirroring.sync.ConsumerCopies;
+import io.stretchc.recovery.mirroring.sync.DeletedOrigins;
 import io.stretchc.recovery.mirroring.sync.Deletions;
 import io.stretchc.recovery.mirroring.sync.MirrorBarrier;
 import io.stretchc.recovery.mirroring.sync.MirrorLag;
@@ -24,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Saves the consumer positions and the deletions of the origins in their mirrors, and records in a {@link Checkpoint} how
@@ -33,13 +35,15 @@ import java.util.function.Consumer;
  */
 record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitchover, Consumer<String> warnings) {
     void save(StageRun run) throws ApplyFailure, QueryFault, RecorderFault {
-        Set<StreamId> diverged = findDivergedMirrors();
+        Set<StreamId> orphans = reportOrphans();
+        Set<StreamId> diverged = findDivergedMirrors(orphans);
         if (!diverged.isEmpty()) {
             warnings.accept(Messages.format("""
                     The consumer positions of %s were not saved: the mirror has messages that its origin lacks. Run `plan`, \
                     which says what to do.""", diverged));
         }
-        SiteView comparable = context.viewWithout(declared -> diverged.contains(StreamId.of(declared)));
+        SiteView comparable = context.viewWithout(
+                declared -> diverged.contains(StreamId.of(declared)) || orphans.contains(StreamId.of(declared)));
         run.apply(new ConsumerCopies(contextOf(comparable)).findChanges(sites.history()));
         Set<StreamId> skipped = new TreeSet<>(diverged);
         skipped.addAll(copyDeletions(contextOf(comparable)));
@@ -49,16 +53,30 @@ record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitcho
         }
     }
 
+    /** Returns the mirrors whose origins are gone. Those that were deleted a moment ago are left to the next checkpoint. */
+    private Set<StreamId> reportOrphans() throws ApplyFailure, QueryFault {
+        List<DeletedOrigins.Orphan> orphans = new DeletedOrigins(context, sites.history()).find();
+        List<MirrorObstacle> obstacles = orphans.stream()
+                .filter(orphan -> !orphan.isProven())
+                .map(DeletedOrigins.Orphan::toObstacle)
+                .toList();
+        if (context.isUndecided() || isBeforeSwitchover) {
+            requireNone(obstacles);
+        }
+        obstacles.forEach(obstacle -> warnings.accept(obstacle.toWarning(context)));
+        return orphans.stream().map(orphan -> orphan.mirror().id()).collect(Collectors.toSet());
+    }
+
     /**
      * A position in an origin means nothing in a mirror that has other messages. A switchover has compared the two just
      * before it stopped the writes, and does not spend that time again.
      */
-    private Set<StreamId> findDivergedMirrors() throws QueryFault {
+    private Set<StreamId> findDivergedMirrors(Set<StreamId> orphans) throws QueryFault {
         if (context.isUndecided()) {
             return Set.of();
         }
         SiteView withConsumers = context.viewWithout(declared -> context.there(declared)
-                .filter(origin -> !origin.consumers().isEmpty())
+                .filter(origin -> !origin.consumers().isEmpty() && !orphans.contains(origin.id()))
                 .isEmpty());
         return new TreeSet<>(MirrorBarrier.findDiverged(contextOf(withConsumers), sites.history()));
     }

@@ -86,6 +86,9 @@ final class Demotion {
     /** The streams that must not be deleted. The first of these failures ends the stage, after the other streams. */
     private final SortedMap<StreamId, ApplyFailure> refused = new TreeMap<>();
 
+    /** The streams of applications that have messages which this plan cannot save. They stay as they are. */
+    private final Set<StreamId> leftAlone = new HashSet<>();
+
     Demotion(Coordinator.Setup setup, Consumer<String> warnings) {
         this.warnings = warnings;
         this.plan = setup.plan();
@@ -148,8 +151,8 @@ final class Demotion {
                 .filter(stream -> changes.requireLeader(context.site(), stream))
                 .filter(stream -> context.state()
                         .find(context.otherSite(), stream.id())
-                        .filter(successor -> changes.requireLeader(context.otherSite(), successor))
-                        .isPresent())
+                        .map(successor -> changes.requireLeader(context.otherSite(), successor))
+                        .orElse(true))
                 .toList();
     }
 
@@ -187,7 +190,7 @@ final class Demotion {
         var unmet = new ArrayList<>(finishInterruptedRun(run, context, InterruptedDemotion.PartialMirrors.REPLACE));
         StreamChanges.Builder elections = context.newChanges();
         List<SiteStream> streams = withLeaders(context, elections).stream()
-                .filter(stream -> !refused.containsKey(stream.id()))
+                .filter(stream -> !refused.containsKey(stream.id()) && !leftAlone.contains(stream.id()))
                 .sorted(Comparator.comparing((SiteStream stream) -> delayed.contains(stream.id()))
                         .thenComparingLong(stream -> stream.stored().bytes()))
                 .toList();
@@ -205,7 +208,9 @@ final class Demotion {
         if (!streams.isEmpty() && batches.faults.size() == done) {
             throw batches.faults.get(0); // Failures differ in their details, which must not count as progress.
         }
-        int left = context.formerOrigins().size();
+        long left = context.formerOrigins().stream()
+                .filter(stream -> !leftAlone.contains(stream.id()))
+                .count();
         if (left > 0) {
             unmet.add(Messages.format("%s [stream is|streams are] not yet a mirror", left));
         }
@@ -268,7 +273,9 @@ final class Demotion {
             for (FormerOrigin former :
                     queryEach(copyLateDeletions(streams), stream -> stream, stream -> compare(context, stream))) {
                 try {
-                    if (mayBeDeleted(former, tailChanges)) {
+                    if (mustStay(former)) {
+                        leaveAlone(former.stream().id());
+                    } else if (mayBeDeleted(former, tailChanges)) {
                         deletable.add(former);
                     } else if (names.findExisting(former.stream().id()).stream().anyMatch(Demotion.this::hasStalled)) {
                         delayed.add(former.stream().id());
@@ -284,17 +291,38 @@ final class Demotion {
             StreamChanges.Builder changes = context.newChanges();
             List<Replacement> backedUp = queryEach(deletable, FormerOrigin::stream, this::backUp);
             for (Replacement replacement : queryEach(backedUp, Replacement::stream, this::requireUnchanged)) {
-                StreamSpec mirror =
-                        StreamForms.mirror(declarationOf(replacement.former(), declarations), context.otherSite());
+                StreamSpec declared = declarationOf(replacement.former(), declarations);
                 changes.delete(replacement.stream());
-                replacement
-                        .backup()
-                        .ifPresentOrElse(backup -> changes.restore(mirror, backup), () -> changes.create(mirror));
+                if (replacement.backup().isPresent()) {
+                    changes.restore(
+                            context.mirrorOf(declared), replacement.backup().get());
+                } else if (!StreamForms.isOfApplication(declared)) {
+                    changes.create(context.mirrorOf(declared));
+                }
             }
+            Set<StreamId> replaced = backedUp.stream()
+                    .map(replacement -> replacement.stream().id())
+                    .collect(Collectors.toSet());
+            MirrorUpkeep.saveFeeds(sites, context.narrowedTo(declared -> replaced.contains(StreamId.of(declared))));
             run.apply(changes.build());
             StreamChanges ofTails = tailChanges.build();
             run.apply(ofTails);
             unmet.addAll(ofTails.waitingFor());
+        }
+
+        /** A client that has not moved yet can create a stream after the others were parked. */
+        private boolean mustStay(FormerOrigin former) {
+            return StreamForms.isOfApplication(declarationOf(former, declarations))
+                    && (former.stream().acceptsWrites()
+                            || (former.firstUnmirrored().isPresent()
+                                    && plan.stages().stream().noneMatch(this::savesTails)));
+        }
+
+        private void leaveAlone(StreamId stream) {
+            leftAlone.add(stream);
+            warnings.accept(Messages.format("""
+        Stream `%s` stays in site `%s`, with messages that the primary lacks: an application created it during the \
+        switchover. Move that client, then run `plan`, which saves them.""", stream, context.site()));
         }
 
         /** Returns the streams that may continue. After a failover, the primary keeps what it has: clients have read it. */
@@ -306,7 +334,16 @@ final class Demotion {
                 return streams;
             }
             var deletions = new LateDeletions(sites, context);
-            var outcomes = queryEach(streams, stream -> stream, stream -> Map.entry(stream, deletions.copy(stream)));
+            var outcomes = queryEach(
+                    streams,
+                    stream -> stream,
+                    stream -> Map.entry(
+                            stream,
+                            context.state()
+                                            .find(context.otherSite(), stream.id())
+                                            .isEmpty()
+                                    ? Optional.<String>empty()
+                                    : deletions.copy(stream)));
             outcomes.forEach(outcome -> outcome.getValue().ifPresent(warnings));
             return outcomes.stream().map(Map.Entry::getKey).toList();
         }
@@ -323,7 +360,9 @@ final class Demotion {
                 return false;
             }
             requireCompleteLeader(context.site(), id);
-            requireCompleteLeader(context.otherSite(), id);
+            if (former.hasSuccessor()) {
+                requireCompleteLeader(context.otherSite(), id);
+            }
             if (saving.isSaved(context.site(), former, names.findExisting(id))) {
                 requireNoLastCopy(former);
                 return true;
@@ -337,7 +376,7 @@ final class Demotion {
 
         /** A stream that becomes the mirror keeps what the primary may have lost, and a checkpoint reports that. */
         private void requireNoLastCopy(FormerOrigin former) throws ApplyFailure, QueryFault {
-            if (former.keepsMessages()) {
+            if (former.keepsMessages() || !former.hasSuccessor()) {
                 return;
             }
             StreamId id = former.stream().id();

@@ -2,7 +2,6 @@ package io.stretchc.recovery.mirroring.stages;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.ControlBucket;
-import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
@@ -98,7 +97,7 @@ record InterruptedDemotion(Sites sites, ProgressListener listener, PartialMirror
             return;
         }
         context.here(declared).ifPresent(changes::delete);
-        changes.restore(StreamForms.mirror(declared, context.otherSite()), backup.get());
+        changes.restore(context.mirrorOf(declared), backup.get());
     }
 
     /**

@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
@@ -168,6 +169,7 @@ record MirroredRisks(Coordinator.Setup setup, MirroredState state) {
         return successor.declaredStreams().stream()
                 .filter(declared -> !createsMirrorsFirst
                         && declared.isMirrored()
+                        && !StreamForms.isOfApplication(declared)
                         && successor.there(declared).isPresent()
                         && successor.here(declared).filter(SiteStream::isMirror).isEmpty())
                 .map(declared -> nothingKept(

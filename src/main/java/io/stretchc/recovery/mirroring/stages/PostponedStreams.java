@@ -3,6 +3,7 @@ package io.stretchc.recovery.mirroring.stages;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
@@ -165,6 +166,7 @@ final class PostponedStreams {
                 .anyMatch(stage -> stage.kind() == Stage.Kind.SAVE_UNMIRRORED
                         && stage.roles().equals(context.roles()));
         return declared.isMirrored()
+                && !StreamForms.isOfApplication(declared)
                 && !savesUnmirrored
                 && context.there(declared)
                         .filter(origin -> !origin.hasLeader() || origin.stored().messages() > 0)

@@ -10,11 +10,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.SettingOverrides;
 import io.stretchc.recovery.mirroring.Sites;
 import io.stretchc.recovery.mirroring.StageContext;
-import io.stretchc.recovery.mirroring.StreamChanges;
-import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.sync.MirrorLineage;
-import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamId;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -115,6 +111,7 @@ record SavedSettings(Sites sites, StageContext context) {
             context.state()
                     .find(originSite, StreamId.of(declared))
                     .filter(origin -> origin.acceptsWrites()
+                            && !StreamForms.isOfApplication(declared)
                             && accounts.contains(origin.id().account()))
                     .ifPresent(origin ->
                             found.put(origin.id(), SettingOverrides.find(declared, origin, context.here(declared))));
@@ -154,26 +151,9 @@ record SavedSettings(Sites sites, StageContext context) {
     }
 
     /** Saves the overrides of the primary in its standby. */
-    void copyToStandby(StageRun run, Consumer<String> warnings) throws ApplyFailure, QueryFault, RecorderFault {
+    void copyToStandby(Consumer<String> warnings) throws QueryFault {
         if (context.isStandby()) {
             saveFrom(context.otherSite()).forEach(warnings);
-            run.apply(findChangesOfMirrors());
         }
-    }
-
-    /** Returns the changes that cannot wait until the mirrors open. */
-    private StreamChanges findChangesOfMirrors() {
-        StreamChanges.Builder changes = context.newChanges();
-        Map<StreamId, SettingOverrides> found = findOverrides(context.otherSite());
-        for (StreamSpec declared : context.declaredStreams()) {
-            SiteStream mirror = context.here(declared).orElse(null);
-            SettingOverrides overrides = found.getOrDefault(StreamId.of(declared), SettingOverrides.NONE);
-            if (mirror != null && mirror.isMirror() && mirror.hasLeader() && !overrides.isEmpty()) {
-                SettingOverrides needed = overrides.neededBy(mirror);
-                changes.edit(
-                        mirror, StreamForms.mirror(needed.applyTo(declared), context.otherSite()), needed.settings());
-            }
-        }
-        return changes.build();
     }
 }

@@ -5,6 +5,7 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.mirroring.ApplicationStreams;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.ReplicaAgreement;
@@ -78,11 +79,12 @@ record SitePlanRun(Coordinator.Setup setup, Observations observations, Stage sta
     }
 
     private List<StreamId> findIntact(MirroredState state) throws QueryFault {
-        List<StreamId> complete = setup.topology().source().streams().stream()
-                .filter(StreamSpec::isMirrored)
-                .map(StreamId::of)
-                .filter(id -> isComplete(state, id))
-                .toList();
+        List<StreamId> complete = new ApplicationStreams(setup.topology(), state)
+                .addToTopology().source().streams().stream()
+                        .filter(StreamSpec::isMirrored)
+                        .map(StreamId::of)
+                        .filter(id -> isComplete(state, id))
+                        .toList();
         return history().queryEach(complete, id -> Optional.of(id).filter(same -> isCompared(state, id))).stream()
                 .flatMap(Optional::stream)
                 .toList();

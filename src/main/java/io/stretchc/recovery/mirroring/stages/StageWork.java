@@ -2,6 +2,7 @@ package io.stretchc.recovery.mirroring.stages;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.RoleChanges;
 import io.stretchc.recovery.mirroring.Sites;
@@ -67,10 +68,14 @@ final class StageWork {
             case CHECK_STOPPED -> sites.checkStopped(stage.site());
             case PARK -> new StandbyStages(sites, run, warnings).park();
             case AWAIT_MIRRORS -> {
+                new MirrorUpkeep(sites, run, warnings).follow();
                 var barrier = new MirrorBarrier(sites.history());
                 run.repeat(context -> findUnmet(barrier, context));
             }
-            case COPY_CONSUMERS -> run.repeat(context -> copyConsumers(run, context));
+            case COPY_CONSUMERS -> {
+                new MirrorUpkeep(sites, run, warnings).follow();
+                run.repeat(context -> copyConsumers(run, context));
+            }
             case RECORD_ROLES -> run.converge(context -> new RoleChanges(context).recordRoles());
             case PROMOTE -> new Takeover(sites, run, warnings).promote();
             case REGISTER_IDS -> {
@@ -126,7 +131,8 @@ final class StageWork {
     private List<String> findUnmet(MirrorBarrier barrier, StageContext context) throws ApplyFailure, QueryFault {
         List<String> unmet = barrier.findUnmet(context);
         List<StreamId> diverged = unmet.isEmpty() && context.isStandby()
-                ? MirrorBarrier.findDiverged(context, sites.history())
+                ? MirrorBarrier.findDiverged(
+                        context.narrowedTo(declared -> !StreamForms.isOfApplication(declared)), sites.history())
                 : List.of();
         if (!diverged.isEmpty()) {
             throw ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
@@ -152,7 +158,7 @@ final class StageWork {
                         .filter(last -> last.primary().equals(context.site()))
                         .isPresent();
         new CheckpointWork(sites, context, isBeforeSwitchover, warnings).save(run);
-        new SavedSettings(sites, context).copyToStandby(run, warnings);
+        new SavedSettings(sites, context).copyToStandby(warnings);
         return List.of();
     }
 

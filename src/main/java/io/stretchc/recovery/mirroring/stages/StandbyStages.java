@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring.stages;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.mirroring.RoleChanges;
 import io.stretchc.recovery.mirroring.Sites;
@@ -76,7 +77,10 @@ record StandbyStages(Sites sites, StageRun run, Consumer<String> warnings) {
 
     void createMirrors() throws ApplyFailure, RecorderFault {
         run.repeat(this::updateGuards);
-        run.converge(context -> new RoleChanges(context).createMirrors());
+        run.converge(context -> {
+            MirrorUpkeep.saveFeeds(sites, context.narrowedTo(declared -> !StreamForms.isOfApplication(declared)));
+            return new RoleChanges(context).createMirrors();
+        });
         run.repeat(this::removePromotions);
     }
 

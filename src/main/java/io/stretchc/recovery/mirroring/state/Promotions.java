@@ -63,8 +63,20 @@ public record Promotions(MirroredState state, SiteName site, StreamHistory histo
                 .orElse(SequenceSet.EMPTY);
     }
 
+    /** Returns the fork of a stream that was promoted in an epoch, and has since been deleted or created again. */
+    public Optional<Fork> findForkOfFormer(long epoch, StreamId id) throws QueryFault {
+        return read(id).filter(record -> record.epoch() == epoch
+                        && state.find(site, id)
+                                .filter(stream -> isOf(stream, record))
+                                .isEmpty())
+                .map(Promotion::fork);
+    }
+
     private Optional<Promotion> read(SiteStream stream) throws QueryFault {
-        StreamId id = stream.id();
+        return read(stream.id());
+    }
+
+    private Optional<Promotion> read(StreamId id) throws QueryFault {
         return history.findRecord(site, id.account(), Promotion.keyOf(id.name()))
                 .flatMap(Promotion::parse);
     }

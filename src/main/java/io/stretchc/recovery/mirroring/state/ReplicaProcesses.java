@@ -40,7 +40,7 @@ public record ReplicaProcesses(Set<String> ids, Optional<String> leader, Optiona
         return new ReplicaProcesses(ids, leader, isYounger ? Optional.empty() : Optional.of(lastStart));
     }
 
-    private static String idOf(ServerState server) {
+    static String idOf(ServerState server) {
         String id = server.live().id();
         return id.substring(0, Math.min(ID_LENGTH, id.length()));
     }

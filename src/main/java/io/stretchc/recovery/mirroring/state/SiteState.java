@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param identities of the streams of which a replica is reachable
  * @param processes of the same streams
  * @param respondingServers how many of its servers have responded; empty if no server is simulated
+ * @param runningProcesses the IDs of those servers, as in {@link ReplicaProcesses}
  */
 public record SiteState(
         SiteName site,
@@ -33,10 +34,11 @@ public record SiteState(
         CheckResult evidence,
         Map<StreamId, AssetIdentity> identities,
         Map<StreamId, ReplicaProcesses> processes,
-        OptionalInt respondingServers) {
+        OptionalInt respondingServers,
+        Set<String> runningProcesses) {
     /** Creates the state of a site from which no reply is missing. */
     public SiteState(SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams) {
-        this(site, hasMetaLeader, streams, CheckResult.YES, Map.of(), Map.of(), OptionalInt.empty());
+        this(site, hasMetaLeader, streams, CheckResult.YES, Map.of(), Map.of(), OptionalInt.empty(), Set.of());
     }
 
     public static SiteState of(SiteName site, ClusterSnapshot snapshot) {
@@ -64,12 +66,22 @@ public record SiteState(
                 evidence,
                 identities,
                 processes,
-                OptionalInt.of(snapshot.ownClusterServers().size()));
+                OptionalInt.of(snapshot.ownClusterServers().size()),
+                snapshot.ownClusterServers().stream()
+                        .map(ReplicaProcesses::idOf)
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns what tells a stream from an earlier one of its name; empty if that is unknown. */
     public Optional<AssetIdentity> identityOf(StreamId stream) {
         return Optional.ofNullable(identities.get(stream));
+    }
+
+    public SiteState without(Set<StreamId> others) {
+        var kept = new TreeMap<>(streams);
+        kept.keySet().removeAll(others);
+        return new SiteState(
+                site, hasMetaLeader, kept, evidence, identities, processes, respondingServers, runningProcesses);
     }
 
     public Optional<SiteStream> find(StreamId stream) {

@@ -10,6 +10,7 @@ import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
+import io.stretchc.compiler.mirroring.MirrorFeed;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.ServerName;
@@ -29,11 +30,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param contents what its leader has stored; null without a leader
  * @param hasOriginContact whether it is a mirror that receives messages or heartbeats from its origin
- * @param consumers its durable consumers, ordered by name
+ * @param durables its durable consumers, ordered by name, including a {@link MirrorFeed}
  */
 public record SiteStream(
-        StreamId id, Form form, @Nullable Contents contents, boolean hasOriginContact, List<SiteConsumer> consumers) {
-
+        StreamId id, Form form, @Nullable Contents contents, boolean hasOriginContact, List<SiteConsumer> durables) {
     /** Creates a stream from its configuration, as JSON. */
     public SiteStream(
             StreamId id,
@@ -129,7 +129,28 @@ public record SiteStream(
     public SiteStream withEnds(StreamEnds ends) {
         var later = new Contents(
                 ends.firstSequence(), ends.lastSequence(), ends.messages(), contents == null ? 0 : contents.bytes());
-        return new SiteStream(id, form, later, hasOriginContact, consumers);
+        return new SiteStream(id, form, later, hasOriginContact, durables);
+    }
+
+    /** Returns the durable consumers of applications. */
+    public List<SiteConsumer> consumers() {
+        return durables.stream()
+                .filter(consumer -> !MirrorFeed.isName(consumer.name()))
+                .toList();
+    }
+
+    public boolean hasInterestRetention() {
+        return JsonText.parseOrMissing(config()).path("retention").asText().equals("interest");
+    }
+
+    /** Returns the sequence up to which an interest stream no longer needs its messages; 0 for any other stream. */
+    public long findFinishedSequence() {
+        return hasInterestRetention()
+                ? consumers().stream()
+                        .mapToLong(consumer -> consumer.ackFloor().orElse(0))
+                        .min()
+                        .orElse(stored().lastSequence())
+                : 0;
     }
 
     /** Returns its configuration, as JSON. */
@@ -219,7 +240,7 @@ public record SiteStream(
     }
 
     public Optional<SiteConsumer> consumer(String name) {
-        return consumers.stream()
+        return durables.stream()
                 .filter(consumer -> consumer.name().equals(name))
                 .findFirst();
     }

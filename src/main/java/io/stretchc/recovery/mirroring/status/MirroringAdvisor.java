@@ -3,12 +3,14 @@ package io.stretchc.recovery.mirroring.status;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.NextStep;
+import io.stretchc.compiler.mirroring.MirrorFeed;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.mirroring.ApplicationStreams;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.SavedTail;
 import io.stretchc.recovery.mirroring.status.MirroringProblem.Kind;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -147,12 +150,19 @@ public record MirroringAdvisor(
             return List.of(plan("Unless `apply` is still running, plan the rest of the operation:"));
         }
         var steps = new ArrayList<NextStep>();
-        if (status.has(Kind.DISCONNECTED)) {
+        if (status.has(Kind.DISCONNECTED) && lacksFeed(roles)) {
+            steps.add(
+                    checkpoint(
+                            "The mirror of an interest stream has lost its consumer while the standby was away. To resume it, run:"));
+        } else if (status.has(Kind.DISCONNECTED)) {
             steps.add(checkAgain("""
                     Restore the leaf node connections between the sites. Mirrors reconnect by themselves, also after a \
                     leader change. Then run:"""));
         } else if (status.has(Kind.MIRROR_MISSING)) {
-            steps.add(plan("To create the missing mirrors, run:"));
+            steps.add(
+                    lacksOnlyMirrorsOfApplications()
+                            ? checkpoint("To create the missing mirrors, run:")
+                            : plan("To create the missing mirrors, run:"));
         } else if (status.has(Kind.BEHIND)) {
             steps.add(
                     checkAgain(
@@ -163,18 +173,39 @@ public record MirroringAdvisor(
                     roles.primary(), standby)));
         }
         if (status.has(Kind.CONSUMER_DIFFERS, Kind.CONSUMER_NOT_SAVED, Kind.CHECKPOINT_STALE)) {
-            steps.add(NextStep.run(
-                    NextStep.Kind.MANUAL,
-                    "Save the consumer positions and the deletions. With `--every SECONDS`, this command keeps them current:",
-                    new Stretchc("checkpoint", List.of(), null),
-                    arguments));
+            steps.add(
+                    checkpoint(
+                            "Save the consumer positions and the deletions. With `--every SECONDS`, this command keeps them current:"));
+        }
+        if (status.has(Kind.UNSUPPORTED)) {
+            steps.add(
+                    checkAgain(
+                            "Change the settings that cannot be mirrored, or declare those streams with `mirroring: false`. Then run:"));
         }
         return steps;
     }
 
+    private boolean lacksFeed(SiteRoles roles) {
+        return status.problemsOf(Kind.DISCONNECTED).stream()
+                .flatMap(problem ->
+                        Optional.ofNullable(problem.stream()).flatMap(id -> state.find(roles.primary(), id)).stream())
+                .anyMatch(origin -> origin.hasInterestRetention()
+                        && origin.consumer(MirrorFeed.name(roles.primary())).isEmpty());
+    }
+
+    private NextStep checkpoint(String text) {
+        return NextStep.run(NextStep.Kind.MANUAL, text, new Stretchc("checkpoint", List.of(), null), arguments);
+    }
+
+    private boolean lacksOnlyMirrorsOfApplications() {
+        Set<StreamId> ofApplications = new ApplicationStreams(topology, state).findIds();
+        return status.problemsOf(Kind.MIRROR_MISSING).stream()
+                .allMatch(problem -> problem.stream() != null && ofApplications.contains(problem.stream()));
+    }
+
     private List<StreamId> findUndeclaredInBoth() {
-        List<StreamId> declared =
-                topology.source().streams().stream().map(StreamId::of).toList();
+        List<StreamId> declared = new ApplicationStreams(topology, state)
+                .addToTopology().source().streams().stream().map(StreamId::of).toList();
         return status.problemsOf(Kind.WRITABLE_IN_BOTH).stream()
                 .flatMap(problem -> Stream.ofNullable(problem.stream()))
                 .filter(stream -> !declared.contains(stream))

@@ -12,6 +12,7 @@ import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.ApplicationStreams;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.StandbyGuards;
 import io.stretchc.recovery.mirroring.state.Checkpoint;
@@ -24,11 +25,13 @@ import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.mirroring.status.MirroringProblem.Kind;
 import io.stretchc.recovery.mirroring.sync.ConsumerCopies;
+import io.stretchc.recovery.mirroring.sync.DeletedOrigins;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,12 +57,12 @@ public final class MirroringAssessment {
 
     private MirroringAssessment(
             MirroredTopology topology, MirroredState state, SiteRoles roles, StreamHistory history) {
-        this.topology = topology;
+        this.topology = new ApplicationStreams(topology, state).addToTopology();
         this.state = state;
         this.roles = roles;
         this.standby = topology.otherSite(roles.primary());
         this.history = history;
-        this.declaredStreams = topology.source().streams();
+        this.declaredStreams = this.topology.source().streams();
     }
 
     /**
@@ -93,7 +96,7 @@ public final class MirroringAssessment {
     private MirroringStatus assess(Map<SiteName, Map<StreamId, StreamEnds>> ends) throws QueryFault {
         checkSites();
         var comparison = new MirrorComparison(state, roles, standby, ends, history);
-        List<MirrorComparison.Result> results = history.queryEach(declaredStreams, comparison::compare);
+        List<MirrorComparison.Result> results = history.queryEach(checkDeletedOrigins(), comparison::compare);
         results.forEach(result -> problems.addAll(result.problems()));
         declaredStreams.stream().filter(StreamSpec::isMirrored).forEach(this::checkConsumers);
         List<MirroringStatus.SavedPositions> checkpoints = readCheckpoints();
@@ -118,6 +121,41 @@ public final class MirroringAssessment {
                 problems.stream()
                         .sorted(Comparator.comparing(MirroringProblem::kind).thenComparing(MirroringProblem::subject))
                         .toList());
+    }
+
+    /** Returns the streams that are left to compare. */
+    private List<StreamSpec> checkDeletedOrigins() throws QueryFault {
+        var orphans = new HashSet<StreamId>();
+        for (DeletedOrigins.Orphan orphan :
+                new DeletedOrigins(new StageContext(topology, SiteView.of(standby, roles), state), history).find()) {
+            StreamId id = orphan.mirror().id();
+            orphans.add(id);
+            long messages = orphan.mirror().stored().messages();
+            if (!orphan.isProven()) {
+                problems.add(new MirroringProblem(
+                        Kind.DIVERGED,
+                        id,
+                        messages,
+                        Messages.format(
+                                "The mirror in site `%s` may have the last copy of its messages: %s.",
+                                standby, orphan.toObstacle().describe())));
+            } else if (state.find(roles.primary(), id).isPresent()) {
+                problems.add(
+                        MirroringProblem.ofStream(
+                                Kind.MIRROR_MISSING,
+                                id,
+                                "A failover would lose all messages: the stream was created again, and its mirror is that of the former one."));
+            } else {
+                problems.add(new MirroringProblem(
+                        Kind.DELETIONS_NOT_MIRRORED,
+                        id,
+                        messages,
+                        "The stream was deleted. A failover before the next checkpoint brings it back."));
+            }
+        }
+        return declaredStreams.stream()
+                .filter(stream -> !orphans.contains(StreamId.of(stream)))
+                .toList();
     }
 
     private void checkSites() {
@@ -284,11 +322,14 @@ public final class MirroringAssessment {
     }
 
     private void checkOtherStreams() throws QueryFault {
+        Set<StreamId> ofApplications = new ApplicationStreams(topology, state).findIds();
         Set<StreamId> declared = declaredStreams.stream().map(StreamId::of).collect(Collectors.toSet());
         for (SiteState site : state.sites().values()) {
             site.streams().values().stream()
                     .filter(stream -> !declared.contains(stream.id()) && stream.holdsApplicationData(site.site()))
-                    .filter(stream -> site.site().equals(roles.primary()) || !stream.isMirror())
+                    .filter(stream -> site.site().equals(roles.primary())
+                            ? !ofApplications.contains(stream.id())
+                            : !stream.isMirror())
                     .forEach(stream -> problems.add(MirroringProblem.ofStream(
                             Kind.UNDECLARED,
                             stream.id(),

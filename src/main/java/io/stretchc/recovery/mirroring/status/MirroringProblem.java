@@ -48,6 +48,9 @@ public record MirroringProblem(Kind kind, @Nullable StreamId stream, long messag
         /** The copy of a declared consumer is missing, or differs. */
         @JsonProperty("consumer_differs")
         CONSUMER_DIFFERS(Health.DEGRADED, Invariant.IV505),
+        /** A stream or one of its consumers has a setting that the standby cannot take over. */
+        @JsonProperty("unsupported")
+        UNSUPPORTED(Health.DEGRADED, null),
         @JsonProperty("no_standby")
         NO_STANDBY(Health.FAILED_OVER, Invariant.IV501),
         @JsonProperty("not_compared")
@@ -61,9 +64,7 @@ public record MirroringProblem(Kind kind, @Nullable StreamId stream, long messag
         /** The copy of a consumer cannot have the deliver policy of its original. */
         @JsonProperty("consumer_policy_replaced")
         CONSUMER_POLICY_REPLACED(Health.HEALTHY, null),
-        /** A stream or one of its consumers has a setting that the standby cannot take over. */
-        @JsonProperty("unsupported")
-        UNSUPPORTED(Health.HEALTHY, null),
+
         @JsonProperty("deletions_not_mirrored")
         DELETIONS_NOT_MIRRORED(Health.HEALTHY, null),
         /** Nothing keeps an application from opening a stream in the standby. */

@@ -2,6 +2,7 @@ package io.stretchc.recovery.mirroring.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.mirroring.MirrorFeed;
 import io.stretchc.compiler.mirroring.RequiredLimits;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.compiler.mirroring.UnsupportedSetting;
@@ -11,6 +12,7 @@ import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.ApplicationStreams;
 import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.SiteConsumer;
 import io.stretchc.recovery.plan.Refusal;
@@ -72,9 +74,17 @@ public record UnsupportedStreams(StageContext primary) {
     }
 
     public List<Finding> findAll() {
-        return primary.declaredStreams().stream()
-                .filter(StreamSpec::isMirrored)
-                .flatMap(this::find)
+        var applications = new ApplicationStreams(primary.topology(), primary.state());
+        Stream<Finding> ofApplications = applications.findIds().stream()
+                .filter(id -> primary.state().find(primary.site(), id).isPresent())
+                .flatMap(id ->
+                        applications.findUnsupported(id).stream().map(setting -> new Finding(id, List.of(), setting)));
+        return Stream.concat(
+                        primary.declaredStreams().stream()
+                                .filter(StreamSpec::isMirrored)
+                                .flatMap(this::find),
+                        ofApplications)
+                .distinct()
                 .toList();
     }
 
@@ -92,6 +102,16 @@ public record UnsupportedStreams(StageContext primary) {
                 if (live.hasLeader()) {
                     ofStream.addAll(findFixedDifferences(declared, config, ofStream));
                 }
+                if (live.acceptsWrites() && live.hasInterestRetention() != MirrorFeed.isNeededBy(declared)) {
+                    ofStream.add(new UnsupportedSetting("retention", ONLY_IN_ORIGIN));
+                }
+                primary
+                        .there(declared)
+                        .filter(mirror ->
+                                StreamForms.isOfApplication(declared) && mirror.isMirror() && live.acceptsWrites())
+                        .stream()
+                        .flatMap(mirror -> new StageContext.Pair(live, mirror).findFixedDifferences().stream())
+                        .forEach(name -> ofStream.add(new UnsupportedSetting(name, ONLY_IN_ORIGIN)));
             }
             if (UnsupportedSetting.leavesNoConsumer(
                     primary.topology().source(),
@@ -170,7 +190,7 @@ public record UnsupportedStreams(StageContext primary) {
                         """
                         Cannot switch over stream `%s`: %s.
 
-                        %s, or set `mirroring: false` on the stream. To plan other changes first, set `primary: %s`.""",
+                        %s, or declare the stream with `mirroring: false`. To plan other changes first, set `primary: %s`.""",
                         finding.stream(),
                         finding.describe(),
                         finding.describeRemedy(),

@@ -5,18 +5,22 @@ import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.compiler.mirroring.MirroredTopology;
-import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.recovery.mirroring.Sites;
 import io.stretchc.recovery.mirroring.StageContext;
+import io.stretchc.recovery.mirroring.StreamChanges;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.ReplicaProcesses;
 import io.stretchc.recovery.mirroring.state.SiteStream;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.stages.Stage;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -76,11 +80,22 @@ public final class Deletions {
     }
 
     /** Also removes what the origins of these streams may have lost, because an operator has confirmed that it is deleted. */
-    public static void copyConfirmed(Sites sites, MirroredTopology topology, SiteView standby, List<StreamId> streams)
-            throws ApplyFailure, QueryFault {
-        StageContext context = new StageContext(topology, standby, sites.observe(topology.sites()))
+    public static void copyConfirmed(Sites sites, MirroredTopology topology, Stage stage, List<StreamId> streams)
+            throws ApplyFailure, QueryFault, RecorderFault {
+        StageContext context = new StageContext(topology, stage.view(), sites.observe(topology.sites()))
                 .narrowedTo(declared -> streams.contains(StreamId.of(declared)));
-        List<MirrorObstacle> obstacles = new Deletions(sites, context).copy(Losses.REMOVE);
+        StreamChanges.Builder changes = context.newChanges();
+        Set<StreamId> orphans = new HashSet<>();
+        for (DeletedOrigins.Orphan orphan : new DeletedOrigins(context, sites.history()).find()) {
+            changes.delete(orphan.mirror());
+            orphans.add(orphan.mirror().id());
+        }
+        if (!orphans.isEmpty()) {
+            sites.apply(stage, changes.build());
+        }
+        List<MirrorObstacle> obstacles = new Deletions(
+                        sites, context.narrowedTo(declared -> !orphans.contains(StreamId.of(declared))))
+                .copy(Losses.REMOVE);
         if (!obstacles.isEmpty()) {
             MirrorObstacle first = obstacles.get(0);
             throw ApplyFailure.refused(

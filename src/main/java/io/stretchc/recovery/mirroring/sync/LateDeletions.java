@@ -3,6 +3,7 @@ package io.stretchc.recovery.mirroring.sync;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.Sites;
@@ -45,6 +46,9 @@ public record LateDeletions(Sites sites, StageContext context) {
         Optional<Fork> fork = new Promotions(context.state(), primary, history)
                 .findFork(context.roles().epoch(), successor);
         StoredSequences left = history.readSequences(context.site(), former.id());
+        if (fork.isEmpty() && former.metadata().containsKey(StreamForms.OPEN_SETTINGS_KEY)) {
+            return Optional.empty(); // Its application has created another stream of this name.
+        }
         if (fork.isEmpty()) {
             return Optional.of(Messages.format("it is unknown at which sequence `%s` was promoted", former.id()));
         }

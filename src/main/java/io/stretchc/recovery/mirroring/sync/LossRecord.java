@@ -9,8 +9,10 @@ import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.mirroring.ControlStreams;
+import io.stretchc.recovery.mirroring.StageContext;
 import io.stretchc.recovery.mirroring.state.MirroredState;
 import io.stretchc.recovery.mirroring.state.ReplicaProcesses;
+import io.stretchc.recovery.mirroring.state.SiteState;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.HashMap;
@@ -59,6 +61,29 @@ public record LossRecord(
             wasCompared |= ids != null;
         }
         return !wasCompared && processes.lastRestart().isEmpty();
+    }
+
+    /** Returns whether the processes that had a stream when it was last compared still run, whether or not they have it now. */
+    public static boolean areStillRunning(MirroredState state, SiteName site, StreamId stream, StreamHistory history)
+            throws QueryFault {
+        Set<String> running = state.site(site).map(SiteState::runningProcesses).orElse(Set.of());
+        for (SiteName holder : state.sites().keySet()) {
+            Set<String> ids = read(history, holder, stream).compared().get(site);
+            if (ids != null && running.containsAll(ids)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Starts the record of a new mirror, in place of that of an earlier one. */
+    public static void begin(ControlStreams control, StageContext mirrors, StreamId stream) throws QueryFault {
+        EMPTY.withCompared(mirrors.otherSite(), mirrors.state().processesOf(mirrors.otherSite(), stream))
+                .save(control, mirrors.site(), stream);
+    }
+
+    public static void remove(ControlStreams control, SiteName site, StreamId stream) throws QueryFault {
+        control.removeRecords(site, stream.account(), keyOf(stream));
     }
 
     /** Returns whether the leader of a stream in a site is the process that led when it was last compared. */

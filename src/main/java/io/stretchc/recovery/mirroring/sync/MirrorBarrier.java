@@ -1,6 +1,8 @@
 package io.stretchc.recovery.mirroring.sync;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.MirrorFeed;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.StageContext;
@@ -54,7 +56,9 @@ public final class MirrorBarrier {
         }
         return context.declaredStreams().stream()
                 .filter(declared -> declared.isMirrored()
-                        && context.there(declared).isPresent()
+                        && context.there(declared)
+                                .filter(origin -> !StreamForms.isOfApplication(declared) || origin.isParked())
+                                .isPresent()
                         && context.here(declared).filter(SiteStream::isMirror).isEmpty())
                 .map(declared -> Messages.format(
                         "stream `%s` has no mirror in site `%s`", declared.qualifiedName(), context.site()));
@@ -74,6 +78,9 @@ public final class MirrorBarrier {
                         .isPresent()) {
             return Optional.of(Messages.format("the mirror of `%s` is at sequence %s of %s", id, copied, target));
         }
+        if (isParked && keepsFinishedMessages(pair.origin(), originSite)) {
+            return Optional.of(Messages.format("stream `%s` has not released its finished messages", id));
+        }
         if (isParked) {
             return Objects.equals(lastSeenEnds.get(id), end)
                     ? Optional.empty()
@@ -82,6 +89,16 @@ public final class MirrorBarrier {
         return pair.mirror().hasOriginContact()
                 ? Optional.empty()
                 : Optional.of(Messages.format("the mirror of `%s` has no contact with its origin", id));
+    }
+
+    /** A copy of a consumer would deliver those again that were acknowledged out of order. The feed confirms once a second. */
+    private static boolean keepsFinishedMessages(SiteStream origin, SiteName originSite) {
+        return origin.stored().messages() > 0
+                && origin.consumers().stream().anyMatch(consumer -> consumer.ackedAboveFloor() > 0)
+                && origin.consumer(MirrorFeed.name(originSite))
+                        .filter(feed ->
+                                feed.ackFloor().orElse(0) < origin.stored().lastSequence())
+                        .isPresent();
     }
 
     /** Returns the mirrors that have messages which their origins never had. */

@@ -27,6 +27,7 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         FOLLOWER_DAMAGED,
         LEADER_DAMAGED,
         RECREATED,
+        ORIGIN_VANISHED,
         ORIGIN_MAY_HAVE_LOST,
         NOT_SAVED,
         NOT_REMOVED,
@@ -83,7 +84,13 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
     public boolean isTemporary() {
         return switch (kind) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED, NOT_REMOVED -> true;
-            case FOLLOWER_DAMAGED, LEADER_DAMAGED, RECREATED, ORIGIN_MAY_HAVE_LOST, NOT_SAVED, LACKS_MESSAGE -> false;
+            case FOLLOWER_DAMAGED,
+                    LEADER_DAMAGED,
+                    RECREATED,
+                    ORIGIN_VANISHED,
+                    ORIGIN_MAY_HAVE_LOST,
+                    NOT_SAVED,
+                    LACKS_MESSAGE -> false;
         };
     }
 
@@ -96,7 +103,7 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
     public String describeImpact() {
         return switch (kind) {
             case LACKS_MESSAGE -> "A failover would lose messages";
-            case RECREATED, ORIGIN_MAY_HAVE_LOST -> "The standby may have the last copy of messages";
+            case RECREATED, ORIGIN_VANISHED, ORIGIN_MAY_HAVE_LOST -> "The standby may have the last copy of messages";
             default -> "A failover could bring deleted messages back";
         };
     }
@@ -118,6 +125,10 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
                         stream);
             case ORIGIN_MAY_HAVE_LOST ->
                 Messages.format("the origin of `%s` lacks %s, which it may have lost", stream, detail);
+            case ORIGIN_VANISHED ->
+                Messages.format(
+                        "the origin of `%s` is gone, and one of its servers has stopped since the last checkpoint",
+                        stream);
             case NOT_SAVED -> detail;
             case NOT_REMOVED -> Messages.format("the mirror of `%s` has not removed message %s", stream, detail);
             case LACKS_MESSAGE ->
@@ -133,7 +144,7 @@ public record MirrorObstacle(StreamId stream, Kind kind, String detail) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED ->
                 "`stretchc status` shows the state of the sites.";
             case FOLLOWER_DAMAGED, LEADER_DAMAGED -> "Run `plan`, which repairs the replica.";
-            case ORIGIN_MAY_HAVE_LOST ->
+            case ORIGIN_VANISHED, ORIGIN_MAY_HAVE_LOST ->
                 Messages.format(
                         """
                         Nothing shows that clients deleted them, so the mirror keeps them. If they are needed, back up the mirror with `%s`, or stop the \

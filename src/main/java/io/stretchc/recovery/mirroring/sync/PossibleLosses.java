@@ -38,7 +38,7 @@ public record PossibleLosses(
         SiteStream copy,
         StreamHistory history) {
     /** The time of a checkpoint is not that of the servers. */
-    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+    static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
     /** So many sequences are compared at a time, which bounds the memory. */
     private static final long WINDOW = 100_000;
@@ -166,14 +166,20 @@ public record PossibleLosses(
                 : history.findSequencesWithLosses(originSite, id()).orElse(original);
         SequenceSet unreported = needed.minus(report.lost().orElse(SequenceSet.EMPTY));
         SequenceSet unrecorded = unreported.minus(record.kept());
-        SequenceSet deleted =
-                isUnchanged ? findWitnessedByReplicas(unrecorded, report) : findWitnessedByLeader(unrecorded, report);
-        SequenceSet possible = needed.minus(deleted);
+        // No consumer would read these from the copy either. After a restart they are saved, because a consumer skips a
+        // lost one.
+        SequenceSet finished = unrecorded.upTo(origin.findFinishedSequence());
+        SequenceSet unfinished = unrecorded.minus(finished);
+        SequenceSet unwitnessed = unfinished.minus(
+                isUnchanged ? findWitnessedByReplicas(unfinished, report) : findWitnessedByLeader(unfinished, report));
+        SequenceSet removed = unrecorded.minus(unwitnessed);
+        SequenceSet deleted = isUnchanged ? removed.minus(finished) : removed;
+        SequenceSet possible = needed.minus(removed);
         try {
             return new Testimony(
-                    possible.minus(limits.findSuperseded(unreported.minus(deleted), lastShared)), deleted, report);
+                    possible.minus(limits.findSuperseded(unreported.minus(removed), lastShared)), deleted, report);
         } catch (QueryFault e) {
-            if (!deleted.equals(unrecorded)) {
+            if (!unwitnessed.isEmpty()) {
                 throw e;
             }
             // All were recorded or reported, and a failed attempt to release them must not hide that.

@@ -11,8 +11,10 @@ import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
@@ -143,7 +145,26 @@ final class PlanAssembler {
                 steps,
                 accounts.collect(steps, losses));
         var forecast = new MessageForecast(context.input(), StreamContents.Provider.SNAPSHOT);
-        return new PlanResult.Planned(forecast.addTo(interestStreams.coverNewStreams(plan)), warnings);
+        return new PlanResult.Planned(
+                forecast.addTo(addConfirmations(interestStreams.coverNewStreams(plan))), warnings);
+    }
+
+    /** In an outage, the printed command must not be refused for lack of an option. */
+    private Plan addConfirmations(Plan plan) {
+        Lifecycle lifecycle = context.topology().lifecycle();
+        if (!plan.isFailover() || lifecycle.kind() != Lifecycle.Kind.COMMAND) {
+            return plan;
+        }
+        List<Action> actions = plan.steps().stream().map(Step::action).toList();
+        Plan confirmed = plan;
+        if (lifecycle.setAside().isEmpty() && actions.stream().anyMatch(Action::needsEmptyStore)) {
+            confirmed = confirmed.withAllowance(ApprovalLimits.Allowance.CONFIRMED_EMPTY_STORES);
+        }
+        if (lifecycle.copy().isEmpty()
+                && actions.stream().anyMatch(action -> !action.serversToCopy().isEmpty())) {
+            confirmed = confirmed.withAllowance(ApprovalLimits.Allowance.CONFIRMED_STORE_BACKUPS);
+        }
+        return confirmed;
     }
 
     /** Marks the steps that are irreversible only because of the data that they meet, and records the targets of all. */

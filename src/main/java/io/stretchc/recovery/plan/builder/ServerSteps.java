@@ -28,6 +28,7 @@ import io.stretchc.recovery.steps.ServerCondition.Running;
 import io.stretchc.recovery.steps.ServerCondition.RunsVersion;
 import io.stretchc.recovery.steps.ServerCondition.ServerTagged;
 import io.stretchc.recovery.steps.ServerCondition.Unreachable;
+import io.stretchc.recovery.steps.StandInCondition;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
@@ -68,11 +69,30 @@ public final class ServerSteps {
      * Starts a server. The caller adds the preconditions, and marks the step as irreversible if it can discard data.
      */
     public StepDraft start(ServerModel model, Store store, Readiness readiness) {
+        return start(model, store, readiness, List.of());
+    }
+
+    /** Starts a stand-in that may not campaign in some Raft groups until {@link #liftCampaignBan}. */
+    public StepDraft startStandIn(ServerModel model, List<String> bannedGroups) {
+        return start(model, Store.EMPTY, Readiness.REACHABLE, bannedGroups);
+    }
+
+    public StepDraft liftCampaignBan(ServerModel standIn) {
+        ServerName server = standIn.name();
+        var action = new RetagServer(server, standIn.tags(), /* liftsBan= */ true);
+        return sequence.draft("lift-ban-" + server, action)
+                .requires(new JetStreamEnabled(List.of(server)), new StandInCondition.BannedGroupsLed(server))
+                .ensures(new StandInCondition.MayCampaign(server))
+                .safe("not needed: the groups have leaders")
+                .manually(instructions.retag(standIn, action));
+    }
+
+    private StepDraft start(ServerModel model, Store store, Readiness readiness, List<String> bannedGroups) {
         ServerName server = model.name();
         List<ServerName> self = List.of(server);
         projected.recordServerTags(server, model.tags());
         var action = new StartServer(
-                server, model.role(), Objects.requireNonNull(model.declaredSite()), store == Store.EMPTY);
+                server, model.role(), Objects.requireNonNull(model.declaredSite()), store == Store.EMPTY, bannedGroups);
         String undo = context.isMetaMember(server)
                 ? "stop the server"
                 : "remove the server from the meta group, then stop it";

@@ -6,6 +6,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.context.AccountLimits;
+import io.stretchc.recovery.plan.context.HolderLimits;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.OwnerEdits;
 import io.stretchc.recovery.plan.context.PlacementSearch;
@@ -46,6 +47,7 @@ public final class StreamMoves {
     private final PlacementSearch placements;
     private final AccountLimits limits;
     private final PlanFindings findings;
+    private final HolderLimits holderLimits;
 
     StreamMoves(
             PlanningContext context,
@@ -57,6 +59,7 @@ public final class StreamMoves {
         this.limits = limits;
         this.context = context;
         this.placements = placements;
+        holderLimits = new HolderLimits(context);
         steps = builder.streams();
         projected = builder.projected();
     }
@@ -115,6 +118,24 @@ public final class StreamMoves {
 
     /** Moves a stream that has a quorum to the servers with these tags. */
     public void move(StreamAssessment stream, List<String> tags, String reason) {
+        List<ServerName> candidates = placements.forStream(stream).candidates(tags);
+        int replicas = projected.replicas(stream);
+        boolean isRejected = !tags.isEmpty() && replicas > 1 && holderLimits.preventMove(stream, candidates, replicas);
+        if (isRejected) {
+            scale(
+                    stream,
+                    Math.max(1, holderLimits.filterAccepted(stream, candidates).size()),
+                    "For a move, nats-server wants room for a second replica on the servers that have one. So the stream moves"
+                            + " with fewer replicas.");
+        }
+        changePlacement(stream, tags, reason);
+        if (isRejected) {
+            scale(stream, replicas, "The other servers have released their replicas, and have room again.");
+        }
+        holderLimits.record(stream, candidates);
+    }
+
+    private void changePlacement(StreamAssessment stream, List<String> tags, String reason) {
         List<ServerName> possiblePeers = projected.hasNewPlacement(stream)
                 ? placements.forStream(stream).candidates(projected.effectiveTags(stream))
                 : stream.peers();

@@ -8,9 +8,6 @@ import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.QuorumChoice;
-import io.stretchc.recovery.steps.Condition;
-import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
-import io.stretchc.recovery.steps.MetaCondition.NoMetaLeaderClaim;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.release.Technique;
@@ -20,11 +17,13 @@ import java.util.SortedMap;
 /** The base of the two plans that fail over from a site. Both begin by giving the meta group its quorum back. */
 abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
     protected final QuorumChoice quorumChoice;
+    protected final StandInStarts standIns;
 
     QuorumRecoveryPlanner(
             PlanningContext context, Scenario scenario, SortedMap<ServerName, List<String>> finalHostTags) {
         super(context, scenario, finalHostTags);
         quorumChoice = QuorumChoice.of(context);
+        standIns = new StandInStarts(context, quorumChoice);
     }
 
     /**
@@ -41,7 +40,8 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
                             + " on every surviving server, once none of them reports the old leader. "
                             + rescueDuration);
         } else if (quorumChoice.uses(Technique.STAND_INS)) {
-            startStandIns();
+            UnassignedStreams.warnAboutEmptyLeaders(context, findings);
+            standIns.addStarts(steps.servers());
         } else {
             startArbiters();
         }
@@ -56,36 +56,6 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
                     .start(arbiter, Store.EMPTY, Readiness.REACHABLE)
                     .requires(new JetStreamEnabled(context.survivors()), new Unreachable(context.lostNames()))
                     .addWithReason("The arbiter's vote helps the meta group regain its quorum.");
-        }
-    }
-
-    private void startStandIns() {
-        UnassignedStreams.warnAboutEmptyLeaders(context, findings);
-        // With stand-ins of an earlier plan, the meta group may have a leader, and its log keeps growing.
-        MetaSnapshotSaved snapshotIsSaved = context.standInsForSite().isEmpty()
-                ? MetaSnapshotSaved.ofAllEntries(
-                        context.survivors(),
-                        context.snapshot(),
-                        context.cluster().findPostponingMetaSnapshots())
-                : MetaSnapshotSaved.ofPresentEntries(
-                        context.survivors(),
-                        context.snapshot(),
-                        context.cluster().findPostponingMetaSnapshots());
-        // Stand-ins that start before a leader has noticed its loss can leave streams without a leader (2.12.15).
-        List<Condition> lossWasNoticed = context.standInsForSite().isEmpty()
-                ? List.of(new NoMetaLeaderClaim(), snapshotIsSaved)
-                : List.of(snapshotIsSaved);
-        List<ServerModel> standIns = quorumChoice.standbys();
-        for (ServerModel standIn : standIns) {
-            boolean isFirst = standIn.equals(standIns.get(0));
-            steps.servers()
-                    .start(standIn, Store.EMPTY, Readiness.REACHABLE)
-                    .requires(new JetStreamEnabled(context.survivors()), new Unreachable(List.of(standIn.name())))
-                    .requires(isFirst ? lossWasNoticed : List.of())
-                    .irreversible()
-                    .addWithReason(
-                            "The stand-in takes the name and the vote of the lost server. All surviving servers must"
-                                    + " be up first, or empty stand-ins could elect a stream leader and discard its data.");
         }
     }
 }

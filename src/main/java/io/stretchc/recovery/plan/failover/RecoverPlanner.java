@@ -102,6 +102,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 && context.lostMembers().isEmpty()
                 && (context.keptMembers().isEmpty() || isFailedOverFromCluster())
                 && arbitersToRemove().isEmpty()
+                && standIns.findBanned().isEmpty()
                 && !decisions.changesStreams()
                 && decisions.restarts().isEmpty()
                 && decisions.streamsRepairedInPlace().isEmpty()
@@ -249,6 +250,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             decisions.spareServers().addSteps(moves);
             moveLeaders();
         }
+        standIns.addLiftingOfBans(steps.servers());
         new UnreachableMembers(context, context.lostMembers())
                 .announce(steps.cluster(), findings, SuggestedCommands.planForSite("--lost", context));
         steps.cluster()

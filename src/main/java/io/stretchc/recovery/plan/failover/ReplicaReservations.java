@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.context.HolderLimits;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -23,6 +24,8 @@ final class ReplicaReservations {
     private final PlacementSearch placements;
     private final PlanFindings findings;
     private final HaAssets assets;
+    private final HolderLimits holderLimits;
+    private final Set<StreamId> rejectedMoves = new HashSet<>();
     private final Set<StreamId> warned = new HashSet<>();
     private final Map<StreamId, Boolean> refills = new HashMap<>();
 
@@ -30,6 +33,25 @@ final class ReplicaReservations {
         this.placements = placements;
         this.findings = findings;
         assets = new HaAssets(context);
+        holderLimits = new HolderLimits(context);
+    }
+
+    /** Returns whether the meta leader accepts the move of a stream that cannot first give up replicas. */
+    boolean admitsMove(StreamAssessment stream, List<String> tags) {
+        List<ServerName> candidates = placements.forStream(stream).candidates(tags);
+        if (holderLimits.preventMove(stream, candidates, stream.replicas())) {
+            rejectedMoves.add(stream.id());
+        }
+        holderLimits.record(stream, candidates);
+        return !isMoveRejected(stream);
+    }
+
+    boolean wouldRejectMove(StreamAssessment stream, List<String> tags, int replicas) {
+        return holderLimits.preventMove(stream, placements.forStream(stream).candidates(tags), replicas);
+    }
+
+    boolean isMoveRejected(StreamAssessment stream) {
+        return rejectedMoves.contains(stream.id());
     }
 
     boolean tryReserveMove(StreamAssessment stream, List<String> tags) {

@@ -89,6 +89,8 @@ final class SpareServers {
                         .forStream(stream)
                         .findFallbackTags(
                                 placements.findPlacement(stream.state()).orElse(null), replicas)
+                        .filter(fallback -> !reservations.isMoveRejected(stream)
+                                && !reservations.wouldRejectMove(stream, fallback, replicas))
                         .isEmpty()
                 // The meta leader could choose a member that is down.
                 && context.unreachableMembersOutsideSite().isEmpty();

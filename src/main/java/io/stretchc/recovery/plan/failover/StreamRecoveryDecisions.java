@@ -281,7 +281,7 @@ final class StreamRecoveryDecisions {
         boolean keepsPlacement = order == RecoveryOrder.MOVES_FIRST && stream.isMoving() && fitsOwnPlacement(stream);
         Optional<List<String>> fallbackTags = keepsPlacement ? Optional.empty() : placements.findFallbackTags(stream);
         boolean canOnlyMove = order != RecoveryOrder.STAND_INS && !canScaleDown(stream);
-        if (fallbackTags.isPresent() && (canOnlyMove || reservations.tryReserveMove(stream, fallbackTags.get()))) {
+        if (fallbackTags.isPresent() && (canOnlyMove || tryMove(stream, fallbackTags.get()))) {
             moves.put(stream, fallbackTags.get());
         } else if (order == RecoveryOrder.STAND_INS) {
             findings.warn(new PlacementWarning.StreamStaysOnStandIns(stream.id()));
@@ -300,6 +300,12 @@ final class StreamRecoveryDecisions {
                     stream.groupSize(),
                     stream.replicas());
         }
+    }
+
+    /** A stream that cannot move keeps its holders, and gets {@link SpareServers}. With stand-ins, it can scale down for a move. */
+    private boolean tryMove(StreamAssessment stream, List<String> tags) {
+        boolean hasAlternative = order != RecoveryOrder.STAND_INS && canScaleDown(stream);
+        return (!hasAlternative || reservations.admitsMove(stream, tags)) && reservations.tryReserveMove(stream, tags);
     }
 
     /** Returns whether all peers of a stream were lost, and stand-ins of an earlier plan have brought it back. */
@@ -388,7 +394,7 @@ final class StreamRecoveryDecisions {
             streamsRepairedInPlace.add(stream);
         } else if (isRefilled) {
             findings.warn(new UnderReplicatedWarning.PeersUnreachable(stream.id(), unreachablePeers));
-        } else if (fallbackTags.isPresent() && reservations.tryReserveMove(stream, fallbackTags.get())) {
+        } else if (fallbackTags.isPresent() && tryMove(stream, fallbackTags.get())) {
             moves.put(stream, fallbackTags.get());
         } else if (canScaleDown(stream)) {
             scaleDown(stream);

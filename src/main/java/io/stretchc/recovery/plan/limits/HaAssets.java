@@ -1,7 +1,6 @@
 package io.stretchc.recovery.plan.limits;
 
 import io.stretchc.cluster.snapshot.JetStreamLimits;
-import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.context.Lists;
@@ -32,14 +31,6 @@ public final class HaAssets {
                 context.streams().stream().map(StreamAssessment::state).toList());
     }
 
-    /** Counts a stream and those of its consumers that have a replica on each of its servers; 0 for one replica. */
-    static int countOf(StreamState stream, int replicas) {
-        long consumers = stream.consumers().stream()
-                .filter(consumer -> consumer.durable() && (consumer.replicas() == 0 || consumer.replicas() >= replicas))
-                .count();
-        return replicas > 1 ? 1 + (int) consumers : 0;
-    }
-
     void add(ServerName server, int assets) {
         counts.merge(server, assets, Integer::sum);
     }
@@ -60,7 +51,7 @@ public final class HaAssets {
      * few have room, it counts nothing, and returns a clause that says why.
      */
     public Optional<String> reserve(StreamAssessment stream, List<ServerName> candidates, int replicas) {
-        int assets = countOf(stream.state(), replicas);
+        int assets = JetStreamLimits.countHaAssets(stream.state(), replicas);
         List<ServerName> others = Lists.without(candidates, stream.holders());
         int missing = Math.min(others.size(), replicas - (candidates.size() - others.size()));
         if (assets == 0 || missing <= 0) {

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.limits;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -67,7 +68,7 @@ final class ReplicaRoom {
         return new Need(
                 stream.config().storage(),
                 Math.max(stream.bytes(), stream.config().parsed().maxBytes()),
-                HaAssets.countOf(stream, replicas));
+                JetStreamLimits.countHaAssets(stream, replicas));
     }
 
     /** Checks the next step. */
@@ -133,7 +134,7 @@ final class ReplicaRoom {
                 .orElse(null);
         action.destinationCluster().ifPresent(destination -> movedTo.put(id, destination));
         List<ServerName> candidates = candidates(tags, cluster);
-        // Servers that have a replica keep it, whatever their limits are now.
+        // Servers that have a replica keep it. StreamMoves avoids the check that a new placement makes of them.
         List<ServerName> staying =
                 before.holders().stream().filter(candidates::contains).toList();
         boolean replacesOne =

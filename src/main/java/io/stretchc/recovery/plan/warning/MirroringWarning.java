@@ -194,8 +194,17 @@ public sealed interface MirroringWarning extends PlanWarning {
         @Override
         public String text() {
             return Messages.format("""
-                Streams that the topology does not declare were not mirrored. Messages that were deleted or purged in site `%s`
+                Streams that no checkpoint has mirrored are missing. Messages that were deleted or purged in site `%s`
                 since the last checkpoint reappear. New messages reuse the sequences of the lost ones.""", lost);
+        }
+    }
+
+    record UnclaimedMessagesDiscarded(List<StreamId> streams) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+        With interest retention, %s [keeps|keep] only the messages that the listed consumers have yet to acknowledge.
+        Those that only a newer consumer needs are discarded.""", streams);
         }
     }
 

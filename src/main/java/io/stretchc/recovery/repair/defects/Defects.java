@@ -42,6 +42,7 @@ public final class Defects {
             new HiddenOldPeers(),
             new ConsumerBlockedMove(),
             new RejoinedServer(),
+            new LeaderWithoutQuorum(),
             new ExpiredRescue(),
             new UndoneLeaderMove());
 

@@ -7,6 +7,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -58,6 +59,9 @@ import java.util.stream.Stream;
 
 /** The state that the steps of one run share. Only the engine's thread uses it, unless a method says otherwise. */
 public final class ApplySession {
+    /** If more lines wait for an earlier step, they are printed out of order. */
+    private static final int MAX_BUFFERED_REPORTS = 10;
+
     public final Engine.Setup setup;
     public final Progress progress;
     private final Executor threads;
@@ -299,7 +303,7 @@ public final class ApplySession {
         return callsInFlight.get() > 0;
     }
 
-    /** Prints that a step is done. Steps are reported in plan order, so the line may wait for earlier steps. */
+    /** Prints that a step is done. Steps are reported in plan order, so the line may wait for a few earlier steps. */
     public void reportDone(Step step, long millis, Entry.How how) {
         int stepNumber = plan().steps().indexOf(step) + 1;
         String result = switch (how) {
@@ -316,6 +320,18 @@ public final class ApplySession {
             doneInOrderCount++;
         }
         printAndClear(bufferedReports.headMap(doneInOrderCount + 1));
+        if (bufferedReports.size() > MAX_BUFFERED_REPORTS) {
+            printAndClear(bufferedReports);
+            say("  " + describeProgress() + ".");
+        }
+    }
+
+    /** Returns a clause that counts the steps. */
+    public String describeProgress() {
+        long done = plan().steps().stream()
+                .filter(step -> progress.isDone(step.id()))
+                .count();
+        return Messages.format("%s of %s steps are done", done, plan().steps().size());
     }
 
     /** Prints the lines that are still waiting for earlier steps, at the end of a run. */

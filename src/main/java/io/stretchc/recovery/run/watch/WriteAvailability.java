@@ -15,6 +15,7 @@ import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,8 +30,8 @@ import java.util.stream.Stream;
  * Detects when the cluster accepts writes again during a failover. It reads only the snapshots that the engine takes
  * anyway, and compares them with the first one of the run.
  *
- * <p>The moment has come when the meta group has a leader, and every stream that was unavailable has a leader and a
- * quorum of current replicas. Two kinds of streams do not delay it, and are reported as still unavailable: those that
+ * <p>The moment has come when the meta group has a leader, and every stream that was unavailable has had a leader and a
+ * quorum of current replicas since. Two kinds of streams do not delay it, and are reported as still unavailable: those that
  * the plan has yet to recreate or restore, and those without a quorum for which the plan has no step left.
  */
 public final class WriteAvailability {
@@ -40,6 +41,9 @@ public final class WriteAvailability {
 
     /** The streams that had a replica at the start. One that has none later was deleted by its application. */
     private final Set<StreamId> heldAtStart;
+
+    /** Among many streams, the moves of the plan always leave some without a leader for a moment. */
+    private final Set<StreamId> confirmed = new HashSet<>();
 
     private final boolean isFailover;
     private final boolean hadMetaLeader;
@@ -91,9 +95,10 @@ public final class WriteAvailability {
             return Optional.empty();
         }
         Set<StreamId> withQuorum = findStreams(snapshot, (stream, group) -> group.hasLeaderAndQuorum());
-        Set<StreamId> confirmed = findStreams(snapshot, WriteAvailability::acceptsWrites);
+        confirmed.addAll(findStreams(snapshot, WriteAvailability::acceptsWrites));
         Set<StreamId> withStepsLeft = streamsOfPendingSteps(action -> true);
         Set<StreamId> toBeRecreated = streamsOfPendingSteps(action -> action.is(RECREATES_STREAM));
+        confirmed.removeAll(toBeRecreated);
         var writable = new ArrayList<StreamId>();
         var unavailable = new ArrayList<StreamId>();
         for (StreamId stream : unavailableAtStart) {

@@ -71,7 +71,8 @@ record MoveSearch(StreamSpec declared, Function<StreamId, Optional<StreamState>>
                 new AccountMove(
                         origin.account(),
                         isThroughTemporary,
-                        PendingReplacement.formOf(source).observationOfIds().toSeconds()));
+                        PendingReplacement.formOf(source).observationOfIds().toSeconds()),
+                /* renamesParked= */ false);
         return Optional.of(new PendingReplacement(replacement, source, parts));
     }
 

@@ -55,7 +55,14 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
         StreamId id = StreamId.of(declared);
         Function<String, Optional<StreamState>> named = name -> existing.apply(new StreamId(id.account(), name));
         String temporaryName = ReplacementForm.temporaryName(id.name());
-        Optional<StreamState> own = named.apply(id.name());
+        boolean renamesParked = named.apply(id.name())
+                        .filter(stream -> ParkedPredecessor.is(formOf(stream)))
+                        .isPresent()
+                && Optional.ofNullable(declared.renamedFrom())
+                        .flatMap(named)
+                        .filter(former -> formOf(former).isOpen())
+                        .isPresent();
+        Optional<StreamState> own = named.apply(id.name()).filter(stream -> !renamesParked);
         Optional<StreamState> temporary =
                 named.apply(temporaryName).filter(stream -> formOf(stream).isCopyOf(id.name()));
         Optional<String> copied = own.flatMap(stream -> formOf(stream).findOrigin());
@@ -86,7 +93,8 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
                 findRestartedConsumers(source.get(), version),
                 formOf(source.get()).isWorkQueue(),
                 formOf(source.get()).observationOfIds().toSeconds(),
-                null);
+                null,
+                renamesParked);
         return Optional.of(new PendingReplacement(replacement, source.get(), parts));
     }
 
@@ -161,6 +169,25 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
     /** Returns the configuration of the stream afterwards. */
     public ReplacementForm result() {
         return new MovedForm(formOf(source).copyAs(replacement.stream().name(), replacement.changes())).finished();
+    }
+
+    /** Returns the streams of a cluster as they will be. */
+    public List<StreamState> forecast(List<StreamState> streams) {
+        Stream<StreamState> others = streams.stream()
+                .filter(stream -> !parts.contains(stream))
+                .filter(stream ->
+                        !replacement.renamesParked() || !StreamId.of(stream).equals(idOfRenamedPredecessor()))
+                .map(stream ->
+                        replacement.renamesParked() && StreamId.of(stream).equals(replacement.stream())
+                                ? ParkedPredecessor.forecast(stream)
+                                : stream);
+        return Stream.concat(others, Stream.of(forecast())).toList();
+    }
+
+    StreamId idOfRenamedPredecessor() {
+        return new StreamId(
+                replacement.stream().account(),
+                ParkedPredecessor.nameOf(replacement.stream().name()));
     }
 
     /** Returns the stream as it will be, without what identifies the one that it replaces. */

@@ -68,7 +68,17 @@ public record ReplacementForm(String json) {
     }
 
     public boolean isParked() {
-        return JsonText.texts(tree().path(SUBJECTS)).equals(List.of(StreamForms.parkedSubject(name())));
+        return subjects().equals(List.of(StreamForms.parkedSubject(name())));
+    }
+
+    List<String> subjects() {
+        return JsonText.texts(tree().path(SUBJECTS));
+    }
+
+    ReplacementForm withSubject(String subject) {
+        ObjectNode config = tree();
+        config.putArray(SUBJECTS).add(subject);
+        return of(config);
     }
 
     /** Returns whether it is a work queue, or stands for one. */

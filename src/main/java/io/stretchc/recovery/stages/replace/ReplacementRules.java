@@ -12,6 +12,7 @@ import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.steps.StreamId;
@@ -167,14 +168,36 @@ public record ReplacementRules(ResolvedTopology topology, Collection<StreamState
                             "Delete that stream first.")
                     : Optional.empty();
         }
+        StreamId aside = pending.idOfRenamedPredecessor();
+        if (replacement.renamesParked()
+                && existing.stream()
+                        .anyMatch(stream -> StreamId.of(stream).equals(aside)
+                                && !PendingReplacement.formOf(stream)
+                                        .isCopyOf(replacement.stream().name()))) {
+            return obstacle(
+                    Messages.format(
+                            "the parked stream `%s` must first get the name `%s`, which another stream has",
+                            replacement.stream(), aside.name()),
+                    "Save what you need of that other stream, and delete it with `nats stream rm`.");
+        }
         return topology.source().streams().stream()
                 .filter(other -> !StreamId.of(other).equals(replacement.stream()))
+                .filter(other -> !becomesMirror(other, replacement))
                 .filter(other -> StreamId.of(other).equals(origin)
                         || FormerName.of(other).equals(Optional.of(origin)))
                 .findFirst()
                 .map(other -> new Obstacle(
                         Messages.format("the topology also declares it as `%s`", StreamId.of(other)),
                         "Remove one of the two declarations, or its `renamed_from`."));
+    }
+
+    /** The former name may be declared again for the mirror that the stream was before a failover. */
+    private static boolean becomesMirror(StreamSpec other, StreamReplacement replacement) {
+        StreamSpec.Origin origin = other.config().mirror();
+        return StreamId.of(other).equals(replacement.origin())
+                && origin != null
+                && origin.isLocal()
+                && origin.name().equals(replacement.stream().name());
     }
 
     private static Optional<Obstacle> findInSettings(PendingReplacement pending) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param isWorkQueue whether it is one before the change
  * @param idWaitSeconds for how long at most its copy must run beside it, to know the IDs of the messages that it has removed
  * @param move null if it stays in its account
+ * @param renamesParked whether a {@link ParkedPredecessor} has the new name
  */
 public record StreamReplacement(
         @JsonProperty("stream") StreamId stream,
@@ -40,7 +41,10 @@ public record StreamReplacement(
         long idWaitSeconds,
 
         @JsonProperty("move") @Stored(optional = true) @Nullable
-        AccountMove move) {
+        AccountMove move,
+
+        @JsonProperty("renames_parked") @Stored(optional = true)
+        boolean renamesParked) {
     private static final String RETENTION = "retention";
 
     /** Returns the stream that is replaced. */
@@ -68,6 +72,7 @@ public record StreamReplacement(
     public boolean covers(StreamReplacement other) {
         // A move may take a memory stream through files.
         return origin().equals(other.origin())
+                && (renamesParked || !other.renamesParked)
                 && (usesMirror() || !other.usesMirror())
                 && other.changes.stream()
                         .allMatch(change -> changes.contains(change)

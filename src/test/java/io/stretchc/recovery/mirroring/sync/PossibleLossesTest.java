@@ -115,7 +115,12 @@ class PossibleLossesTest {
         sites.restart(EAST, 3);
         assertIsKept();
 
-        Deletions.copyConfirmed(sites, operator.topology(), SiteView.of(WEST, operator.roles()), List.of(ORDERS));
+        Deletions.copyConfirmed(
+                sites,
+                operator.topology(),
+                new Stage(
+                        new StepId("checkpoint"), Stage.Kind.COPY_CONSUMERS, SiteView.of(WEST, operator.roles()), null),
+                List.of(ORDERS));
 
         assertThat(findViolations()).isEmpty();
         operator.changePrimary();

@@ -11,6 +11,8 @@ import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.mirroring.ModelOperator;
 import io.stretchc.recovery.mirroring.simulate.ModelSites;
+import io.stretchc.recovery.stages.Stage;
+import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -171,7 +173,12 @@ class UnprovenDeletionsTest {
         assertThatThrownBy(() -> operator.apply(plan)).hasMessageContaining("--confirm-deleted APP/ORDERS");
         assertThat(sites.get(EAST, ORDERS).describe().acceptsWrites()).isTrue();
 
-        Deletions.copyConfirmed(sites, operator.topology(), SiteView.of(WEST, operator.roles()), List.of(ORDERS));
+        Deletions.copyConfirmed(
+                sites,
+                operator.topology(),
+                new Stage(
+                        new StepId("checkpoint"), Stage.Kind.COPY_CONSUMERS, SiteView.of(WEST, operator.roles()), null),
+                List.of(ORDERS));
         operator.settle();
 
         assertThat(sequencesIn(WEST)).containsExactly(1L, 2L, 4L, 5L);

@@ -4,6 +4,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.stages.replace.AccountMove;
+import io.stretchc.recovery.stages.replace.ParkedPredecessor;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.stages.replace.ReplacementForm;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
@@ -69,6 +70,9 @@ public record ReplacementRun(ReplacementSession session, StreamReplacement repla
     private void replace() throws ApplyFailure, QueryFault {
         String name = replacement.stream().name();
         String origin = replacement.origin().name();
+        if (replacement.renamesParked()) {
+            renameParked(name);
+        }
         var ids = new PassingIds();
         if (replacement.keepsName()) {
             String temporary = ReplacementForm.temporaryName(name);
@@ -81,9 +85,26 @@ public record ReplacementRun(ReplacementSession session, StreamReplacement repla
         openConsumers();
     }
 
+    private void renameParked(String name) throws ApplyFailure, QueryFault {
+        String aside = ParkedPredecessor.nameOf(name);
+        Optional<ReplacementForm> parked = find(name).filter(ParkedPredecessor::is);
+        if (parked.isPresent()) {
+            if (parked.get().restored().isParked()) {
+                session.streams().update(ParkedPredecessor.reopened(parked.get()));
+            }
+            new StreamHandover(session, name, aside).run(List.of());
+        }
+        if (find(aside).isPresent()) {
+            openConsumers(name, aside);
+        }
+    }
+
     private void openConsumers() throws ApplyFailure, QueryFault {
-        String name = replacement.stream().name();
-        new ConsumerHandover(session, replacement.origin().name(), name).resume();
+        openConsumers(replacement.origin().name(), replacement.stream().name());
+    }
+
+    private void openConsumers(String origin, String name) throws ApplyFailure, QueryFault {
+        new ConsumerHandover(session, origin, name).resume();
         ReplacementForm form = session.require(name).form();
         if (form.findOrigin().isPresent()) {
             session.streams().update(form.finished());
