@@ -22,4 +22,4 @@ accounts:
   - { name: SYS, system: true, users: [{ user: sys, password: { env: SYS_PASSWORD } }] }
   - { name: APP, users: [{ user: app, password: { env: APP_PASSWORD } }] }
 streams:
-  - { name: ORDERS, account: APP, retention: interest }
+  - { name: ORDERS, account: APP, retention: interest, max_msgs: 100 }

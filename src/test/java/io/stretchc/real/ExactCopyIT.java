@@ -126,12 +126,9 @@ final class ExactCopyIT {
             work(CALLS_TO_EXCEED_LIMITS);
             switchOver(EAST, WEST);
             switchOver(WEST, EAST);
-            Set<String> unmirroredJobs = failOver();
+            failOver();
             failBack();
-            replay();
-            try (ApiClient east = connect(EAST)) {
-                undeclared.checkReplay(east, unmirroredJobs);
-            }
+            try (ApiClient east = connect(EAST)) { undeclared.recreateLostStreams(east); replay(); undeclared.checkReplay(east); }
         }
 
         private ApiClient connect(String site) throws QueryFault {
@@ -160,8 +157,7 @@ final class ExactCopyIT {
             checkIn(to, "the switchover to " + to);
         }
 
-        /** Returns the jobs that were pending in the lost site. */
-        private Set<String> failOver() throws Exception {
+        private void failOver() throws Exception {
             work(SOME_CALLS);
             workIn(EAST);
             long checkpointAt = applications.now();
@@ -171,7 +167,7 @@ final class ExactCopyIT {
             sites.cutLink();
             work(SOME_CALLS);
             workIn(EAST);
-            Set<String> jobs = undeclared.pendingJobs();
+            
             sites.loseEast();
             applications.recordLossOfPrimary(checkpointAt);
             apply(plan(StagedPlan.Operation.FAILOVER, "--lost", EAST), "--attest-lost", EAST, "--reason", "stopped");
@@ -179,9 +175,9 @@ final class ExactCopyIT {
             try (ApiClient west = connect(WEST)) {
                 undeclared.checkFailover(west);
             }
-            Set<String> mirrored = undeclared.pendingJobs();
+            
             workIn(WEST);
-            return jobs.stream().filter(job -> !mirrored.contains(job)).collect(Collectors.toSet());
+            
         }
 
         private void failBack() throws Exception {

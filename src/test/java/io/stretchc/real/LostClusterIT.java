@@ -47,7 +47,8 @@ final class LostClusterIT {
             "{ name: ORDERS_DR, account: APP, mirror: { name: ORDERS }, replicas: 3, placement: west }";
     private static final String PROMOTED =
             "{ name: ORDERS_DR, account: APP, subjects: [orders], replicas: 3, placement: west }";
-    private static final String KEPT = "{ name: KEPT, account: APP, subjects: [kept], replicas: 3, placement: east }";
+    private static final String RENAMED = "{ name: ORDERS, renamed_from: ORDERS_DR, account: APP, subjects: [orders], replicas: 3, placement: east }";
+private static final String KEPT = "{ name: KEPT, account: APP, subjects: [kept], replicas: 3, placement: east }";
     private static final String SHARED =
             "{ name: SHARED, account: APP, subjects: [shared], replicas: 3, placement: global }";
 
@@ -101,8 +102,13 @@ final class LostClusterIT {
             assertAcknowledged("shared", "SHARED", 3);
             assertThat(request("$JS.API.STREAM.INFO.SHARED", "").at("/cluster/replicas"))
                     .hasSize(2);
-        }
-    }
+
+declare("2.12.15", sites, RENAMED, KEPT, SHARED);
+planAndApply();
+assertAcknowledged("orders", "ORDERS", 4);
+assertThat(countMessages("ORDERS_PARKED")).as("the messages of the parked stream").isOne();
+assertThat(plan("--detailed-exitcode").code()).isZero();
+} }
 
     private void writeFirstMessages() throws InterruptedException {
         await().untilAsserted(() -> assertThat(plan().code()).isZero());
@@ -125,6 +131,7 @@ final class LostClusterIT {
         assertThat(planAndApply("--lost", "east")).contains("park");
         assertAcknowledged("orders", "ORDERS_DR", 2);
         assertThat(plan("--lost", "east", "--detailed-exitcode").code()).isZero();
+assertThat(stretchc("status", topologyFile()).unwrappedOut()).contains("FAILED OVER");
     }
 
     private void assertStreamsAreBack() throws InterruptedException {

@@ -1,4 +1,5 @@
 package io.stretchc.real;
+import java.util.stream.Collectors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +30,9 @@ final class UndeclaredWork {
     private final int replicas;
     private Expected expected = new Expected(new TreeMap<>(), new TreeSet<>());
     private Expected atCheckpoint = expected.copy();
-    private int count;
+    private Expected atLoss = expected.copy();
+private Set<String> unmirroredJobs = Set.of();
+private int count;
 
     private record Own(String config, List<String> payloads) {}
 
@@ -166,7 +169,8 @@ final class UndeclaredWork {
     void checkFailover(ApiClient primary) throws InterruptedException {
         assertThat(listStreams(primary))
                 .containsExactlyInAnyOrderElementsOf(atCheckpoint.streams().keySet());
-        expected = atCheckpoint.copy();
+        atLoss = expected;
+expected = atCheckpoint.copy();
         expected.streams().replaceAll((name, own) -> {
             List<String> payloads = readPayloads(primary, name);
             assertThat(payloads).as(name).containsAll(own.payloads());
@@ -177,15 +181,22 @@ final class UndeclaredWork {
                 receiveJobs(primary).stream().map(UndeclaredWork::payloadOf).toList();
         assertThat(jobs).containsAll(expected.pendingJobs());
         expected.pendingJobs().addAll(jobs);
+unmirroredJobs = atLoss.pendingJobs().stream().filter(job -> !jobs.contains(job)).collect(Collectors.toSet());
     }
 
-    /** Returns the jobs that are pending now. */
-    Set<String> pendingJobs() {
-        return Set.copyOf(expected.pendingJobs());
+/** Runs the start-up code for the streams that only the lost primary had, so that their messages can be replayed. */
+void recreateLostStreams(ApiClient primary) {
+  atLoss.streams().forEach((name, own) -> {
+    if (!expected.streams().containsKey(name)) {
+      primary.succeed("STREAM.CREATE." + name, own.config());
+      boolean wasMirrored = atCheckpoint.streams().containsKey(name);
+      expected.streams().put(name, new Own(own.config(), wasMirrored ? List.of() : own.payloads()));
     }
+  });
+}
 
     /** Checks that a replay has brought back the jobs that were pending in the lost primary, and has taken nothing. */
-    void checkReplay(ApiClient primary, Set<String> unmirroredJobs) throws InterruptedException {
+    void checkReplay(ApiClient primary) throws InterruptedException {
         assertThat(receiveJobs(primary).stream().map(UndeclaredWork::payloadOf))
                 .containsAll(expected.pendingJobs())
                 .containsAll(unmirroredJobs)

@@ -113,6 +113,11 @@ public sealed interface Condition
         return List.of();
     }
 
+    /** Returns whether the condition cannot hold while a server claims to be the meta leader. */
+    default boolean excludesMetaLeader() {
+        return false;
+    }
+
     /** Returns whether the snapshot must include server configurations, which costs one more request to each server. */
     default boolean needsConfigurations() {
         return false;

@@ -74,8 +74,9 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.noMetaLeaderClaim(this);
-        }
+            return visitor.noMetaLeaderClaim(this); }
+
+@Override public boolean excludesMetaLeader() { return true; }
     }
 
     /**
@@ -311,8 +312,9 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.noMetaLeaderKnown(this);
-        }
+            return visitor.noMetaLeaderKnown(this); }
+
+@Override public boolean excludesMetaLeader() { return true; }
     }
 
     /** The meta leader lists the server as a peer. No planner uses this condition, but the plan format includes it. */

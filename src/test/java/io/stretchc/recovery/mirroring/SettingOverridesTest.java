@@ -131,17 +131,17 @@ class SettingOverridesTest {
         assertThat(operator.sites.listRecords(WEST, "APP", "settings.*")).isEmpty();
     }
 
-    @Test
-    void switchoverIsRefusedUntilALimitThatAnApplicationHasRaisedIsDeclared() throws StretchcException {
-        ModelOperator operator = withRaisedLimit();
-        operator.changePrimary();
+@Test
+void switchoverKeepsALimitThatAnApplicationHasRaised() throws StretchcException {
+  ModelOperator operator = withRaisedLimit();
+  operator.changePrimary();
 
-        assertThat(operator.tryPlan()).isInstanceOf(MirroredPlanResult.Refused.class);
+  operator.apply(operator.plan());
 
-        declareLimit(operator, 1000);
-        operator.settle();
-        assertThat(operator.sites.acceptsWrites(WEST, ORDERS)).isTrue();
-    }
+  assertThat(operator.sites.acceptsWrites(WEST, ORDERS)).isTrue();
+  assertThat(List.of(EAST, WEST)).allSatisfy(site ->
+     assertThat(operator.sites.get(site, ORDERS).describe().parsedConfig().maxMessages()).isEqualTo(1000));
+}
 
     @Test
     void failbackKeepsALimitThatAnApplicationHasRaised() throws StretchcException {

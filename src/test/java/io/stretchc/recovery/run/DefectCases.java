@@ -1,4 +1,5 @@
 package io.stretchc.recovery.run;
+import io.stretchc.cluster.snapshot.MetaGroup;
 
 import io.stretchc.cluster.served.AssetId;
 import io.stretchc.cluster.served.ClientDeletion;
@@ -54,7 +55,8 @@ final class DefectCases {
                     case "HiddenOldPeers" -> hiddenOldPeers();
                     case "ConsumerBlockedMove" -> needing("finish_move");
                     case "RejoinedServer" -> needing("repeat_removal");
-                    case "ExpiredRescue" -> needing("repeat_rescue");
+                    case "LeaderWithoutQuorum" -> leaderWithoutQuorum();
+case "ExpiredRescue" -> needing("repeat_rescue");
                     case "UndoneLeaderMove" -> needing("repeat_leader_move");
                     default -> null;
                 });
@@ -199,4 +201,14 @@ final class DefectCases {
         move.isOldPeerUnlisted = true;
         return move.run;
     }
+
+
+private static SimulatedRun leaderWithoutQuorum() {
+  var run = SimulatedRun.of("recover", "2.15.1");
+  var survivor = new ServerName("emea_1");
+  run.cluster().intercept = (subject, payload) -> subject.equals("$JS.API.META.LEADER.STEPDOWN") && run.cluster().calls().stream().noneMatch(call -> call.contains("RESCUE")) ? Optional.of("{\"success\":true}") : Optional.empty();
+  run.cluster().snapshotFilter = snapshot -> hasRepaired(run) ? snapshot : snapshot.with(snapshot.servers(),
+      new MetaGroup(snapshot.meta().size(), snapshot.meta().members(), new MetaGroup.Live(survivor, List.of(survivor))), snapshot.streams());
+  return run;
+}
 }

@@ -1,4 +1,5 @@
 package io.stretchc.recovery.steps;
+import io.stretchc.cluster.snapshot.ServerState.MetaLog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

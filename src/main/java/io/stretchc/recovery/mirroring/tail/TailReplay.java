@@ -71,7 +71,7 @@ public record TailReplay(MirroredTopology topology, MirroredState state, SiteNam
         }
         if (destination == null) {
             return Optional.of(Messages.format(
-                    "The primary has no stream `%s`. Declare it, and run: stretchc apply %s",
+                    "The primary has no stream `%s`. Let its application create it, or declare it and run: stretchc apply %s",
                     tail.stream(), arguments));
         }
         if (!destination.hasLeader() || !destination.acceptsWrites()) {

@@ -24,13 +24,10 @@ final class LeaderWithoutQuorum extends Defect {
 
     @Override
     public boolean appliesTo(Plan plan, Step step) {
-        return plan.isFailover() && step.before().stream().anyMatch(LeaderWithoutQuorum::awaitsEndOfClaim);
+        return plan.isFailover() && step.before().stream().anyMatch(Condition::excludesMetaLeader);
     }
 
-    private static boolean awaitsEndOfClaim(Condition condition) {
-        return condition instanceof MetaCondition.NoMetaLeaderClaim
-                || condition instanceof MetaCondition.NoMetaLeaderKnown;
-    }
+
 
     @Override
     public boolean isBestEffort() {

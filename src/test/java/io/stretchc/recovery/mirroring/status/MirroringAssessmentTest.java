@@ -283,7 +283,7 @@ final class MirroringAssessmentTest {
                 .addConsumer(
                         "audit", sites.origin().consumers.get(1).startingAt(1).configOfCopy(NOW));
 
-        assertProblems(sites, Kind.CONSUMER_POLICY_REPLACED, Kind.UNSUPPORTED);
+        assertProblems(sites, Kind.UNSUPPORTED, Kind.CONSUMER_POLICY_REPLACED);
         assertThat(sites.status().mirroring().mirrors())
                 .extracting(MirrorStatus::state)
                 .containsOnlyOnce(State.UNSUPPORTED);
