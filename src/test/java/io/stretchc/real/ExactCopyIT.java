@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -128,7 +127,11 @@ final class ExactCopyIT {
             switchOver(WEST, EAST);
             failOver();
             failBack();
-            try (ApiClient east = connect(EAST)) { undeclared.recreateLostStreams(east); replay(); undeclared.checkReplay(east); }
+            try (ApiClient east = connect(EAST)) {
+                undeclared.recreateLostStreams(east);
+                replay();
+                undeclared.checkReplay(east);
+            }
         }
 
         private ApiClient connect(String site) throws QueryFault {
@@ -167,7 +170,7 @@ final class ExactCopyIT {
             sites.cutLink();
             work(SOME_CALLS);
             workIn(EAST);
-            
+
             sites.loseEast();
             applications.recordLossOfPrimary(checkpointAt);
             apply(plan(StagedPlan.Operation.FAILOVER, "--lost", EAST), "--attest-lost", EAST, "--reason", "stopped");
@@ -175,9 +178,8 @@ final class ExactCopyIT {
             try (ApiClient west = connect(WEST)) {
                 undeclared.checkFailover(west);
             }
-            
+
             workIn(WEST);
-            
         }
 
         private void failBack() throws Exception {

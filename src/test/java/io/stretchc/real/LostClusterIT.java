@@ -47,8 +47,9 @@ final class LostClusterIT {
             "{ name: ORDERS_DR, account: APP, mirror: { name: ORDERS }, replicas: 3, placement: west }";
     private static final String PROMOTED =
             "{ name: ORDERS_DR, account: APP, subjects: [orders], replicas: 3, placement: west }";
-    private static final String RENAMED = "{ name: ORDERS, renamed_from: ORDERS_DR, account: APP, subjects: [orders], replicas: 3, placement: east }";
-private static final String KEPT = "{ name: KEPT, account: APP, subjects: [kept], replicas: 3, placement: east }";
+    private static final String RENAMED =
+            "{ name: ORDERS, renamed_from: ORDERS_DR, account: APP, subjects: [orders], replicas: 3, placement: east }";
+    private static final String KEPT = "{ name: KEPT, account: APP, subjects: [kept], replicas: 3, placement: east }";
     private static final String SHARED =
             "{ name: SHARED, account: APP, subjects: [shared], replicas: 3, placement: global }";
 
@@ -102,13 +103,35 @@ private static final String KEPT = "{ name: KEPT, account: APP, subjects: [kept]
             assertAcknowledged("shared", "SHARED", 3);
             assertThat(request("$JS.API.STREAM.INFO.SHARED", "").at("/cluster/replicas"))
                     .hasSize(2);
+        }
+    }
 
-declare("2.12.15", sites, RENAMED, KEPT, SHARED);
-planAndApply();
-assertAcknowledged("orders", "ORDERS", 4);
-assertThat(countMessages("ORDERS_PARKED")).as("the messages of the parked stream").isOne();
-assertThat(plan("--detailed-exitcode").code()).isZero();
-} }
+    @Test
+    @Tag("long")
+    void theReplacementOfAStreamGetsItsNameWhenTheClusterHasReturned() throws Exception {
+        String sites =
+                site("east", "e1", "e2", "e3") + site("west", "w1", "w2", "w3", "xw") + site("south", "xe", "xs");
+        String kept = KEPT.replace("east", "west");
+        declare("2.14.11", sites, ORDERS, MIRROR, kept);
+        try (RealCluster servers = boot("2.14.11")) {
+            writeFirstMessages();
+            Stream.of("e1", "e2", "e3").forEach(servers::kill);
+            await().untilAsserted(
+                            () -> assertThat(plan("--lost", "east").code()).isZero());
+            promoteMirror(() -> declare("2.14.11", sites, PROMOTED, kept));
+            assertThat(stretchc("status", topologyFile()).unwrappedOut()).contains("FAILED OVER");
+            planAndApply();
+
+            declare("2.14.11", sites, RENAMED, kept);
+            planAndApply();
+
+            assertAcknowledged("orders", "ORDERS", 3);
+            assertThat(countMessages("ORDERS_PARKED"))
+                    .as("the messages of the parked stream")
+                    .isOne();
+            assertThat(plan("--detailed-exitcode").code()).isZero();
+        }
+    }
 
     private void writeFirstMessages() throws InterruptedException {
         await().untilAsserted(() -> assertThat(plan().code()).isZero());
@@ -131,7 +154,6 @@ assertThat(plan("--detailed-exitcode").code()).isZero();
         assertThat(planAndApply("--lost", "east")).contains("park");
         assertAcknowledged("orders", "ORDERS_DR", 2);
         assertThat(plan("--lost", "east", "--detailed-exitcode").code()).isZero();
-assertThat(stretchc("status", topologyFile()).unwrappedOut()).contains("FAILED OVER");
     }
 
     private void assertStreamsAreBack() throws InterruptedException {

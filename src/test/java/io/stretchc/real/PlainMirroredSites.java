@@ -101,39 +101,38 @@ final class PlainMirroredSites implements AutoCloseable {
 
     void deploy() throws IOException {
         succeed("compile", topology(), "--out", home.resolve("out").toString());
-        for (String site : SITES) { start(site); }
-for (String site : SITES) { awaitCluster(site); }
-planWarnings();
+        for (String site : SITES) {
+            start(site);
+        }
+        for (String site : SITES) {
+            awaitCluster(site);
+        }
+        planWarnings();
         apply();
     }
 
-    private void start(String site) throws IOException {
-  for (int number = 1; number <= serversPerSite; number++) {
-    String file = "servers/" + site + "_" + number + ".conf";
-    servers.add(RealServer.start(binary, home.resolve("out/SHOP").resolve(site), file, home, environment));
-  }
-}
+    void start(String site) throws IOException {
+        for (int number = 1; number <= serversPerSite; number++) {
+            String file = "servers/" + site + "_" + number + ".conf";
+            servers.add(RealServer.start(binary, home.resolve("out/SHOP").resolve(site), file, home, environment));
+        }
+    }
 
-private void awaitCluster(String site) {
-  await().pollInSameThread().untilAsserted(() -> succeed("verify", topology(), "--in-site", site));
-}
+    void awaitCluster(String site) {
+        await().pollInSameThread().untilAsserted(() -> succeed("verify", topology(), "--in-site", site));
+    }
 
-void kill(String site) {
-  servers.stream().filter(server -> server.name().startsWith(site)).forEach(RealServer::kill);
-}
+    void kill(String site) {
+        servers.stream().filter(server -> server.name().startsWith(site)).forEach(RealServer::kill);
+    }
 
-void startAgain(String site) throws IOException {
-  start(site);
-  awaitCluster(site);
-}
+    /** Makes the account {@code APP} ask for mirrors of the streams that its applications create. */
+    void mirrorAllStreams() throws IOException {
+        Path file = Path.of(topology());
+        Files.writeString(file, Files.readString(file).replace("{ name: APP, ", "{ name: APP, mirroring: true, "));
+    }
 
-/** Makes the account {@code APP} ask for mirrors of the streams that its applications create. */
-void mirrorAllStreams() throws IOException {
-  Path file = Path.of(topology());
-  Files.writeString(file, Files.readString(file).replace("{ name: APP, ", "{ name: APP, mirroring: true, "));
-}
-
-CommandRun tryPlan(String... options) {
+    CommandRun tryPlan(String... options) {
         return run(Lists.concat(List.of("plan", topology(), "-o", planFile().toString()), List.of(options))
                 .toArray(String[]::new));
     }
@@ -157,7 +156,9 @@ CommandRun tryPlan(String... options) {
     }
 
     /** Ends the servers of the primary, fails over, and returns the warnings of that plan. */
-    List<String> failOverFrom(String site) throws IOException { kill(site); List<String> warnings = planWarnings("--lost", site);
+    List<String> failOverFrom(String site) throws IOException {
+        kill(site);
+        List<String> warnings = planWarnings("--lost", site);
         apply("--attest-lost", site, "--reason", "the test has stopped it");
         return warnings;
     }

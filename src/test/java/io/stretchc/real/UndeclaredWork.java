@@ -1,5 +1,4 @@
 package io.stretchc.real;
-import java.util.stream.Collectors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Seeded applications that create, change and delete streams of their own, and a worker that takes jobs from an interest
@@ -31,8 +31,8 @@ final class UndeclaredWork {
     private Expected expected = new Expected(new TreeMap<>(), new TreeSet<>());
     private Expected atCheckpoint = expected.copy();
     private Expected atLoss = expected.copy();
-private Set<String> unmirroredJobs = Set.of();
-private int count;
+    private Set<String> unmirroredJobs = Set.of();
+    private int count;
 
     private record Own(String config, List<String> payloads) {}
 
@@ -170,7 +170,7 @@ private int count;
         assertThat(listStreams(primary))
                 .containsExactlyInAnyOrderElementsOf(atCheckpoint.streams().keySet());
         atLoss = expected;
-expected = atCheckpoint.copy();
+        expected = atCheckpoint.copy();
         expected.streams().replaceAll((name, own) -> {
             List<String> payloads = readPayloads(primary, name);
             assertThat(payloads).as(name).containsAll(own.payloads());
@@ -181,19 +181,20 @@ expected = atCheckpoint.copy();
                 receiveJobs(primary).stream().map(UndeclaredWork::payloadOf).toList();
         assertThat(jobs).containsAll(expected.pendingJobs());
         expected.pendingJobs().addAll(jobs);
-unmirroredJobs = atLoss.pendingJobs().stream().filter(job -> !jobs.contains(job)).collect(Collectors.toSet());
+        unmirroredJobs =
+                atLoss.pendingJobs().stream().filter(job -> !jobs.contains(job)).collect(Collectors.toSet());
     }
 
-/** Runs the start-up code for the streams that only the lost primary had, so that their messages can be replayed. */
-void recreateLostStreams(ApiClient primary) {
-  atLoss.streams().forEach((name, own) -> {
-    if (!expected.streams().containsKey(name)) {
-      primary.succeed("STREAM.CREATE." + name, own.config());
-      boolean wasMirrored = atCheckpoint.streams().containsKey(name);
-      expected.streams().put(name, new Own(own.config(), wasMirrored ? List.of() : own.payloads()));
+    /** Runs the start-up code for the streams that only the lost primary had, so that their messages can be replayed. */
+    void recreateLostStreams(ApiClient primary) {
+        atLoss.streams().forEach((name, own) -> {
+            if (!expected.streams().containsKey(name)) {
+                primary.succeed("STREAM.CREATE." + name, own.config());
+                boolean wasMirrored = atCheckpoint.streams().containsKey(name);
+                expected.streams().put(name, new Own(own.config(), wasMirrored ? List.of() : own.payloads()));
+            }
+        });
     }
-  });
-}
 
     /** Checks that a replay has brought back the jobs that were pending in the lost primary, and has taken nothing. */
     void checkReplay(ApiClient primary) throws InterruptedException {

@@ -21,8 +21,16 @@ import java.util.Set;
 record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
 
     /** The unsupported settings that are errors. The others are warnings, since topologies with them can be deployed. */
-    private static final Set<String> REJECTED_SETTINGS =
-            Set.of("retention", "allow_msg_counter", "allow_msg_schedules", "sealed", "first_seq", "mirror", "sources", "consumer_limits.max_ack_pending", "consumer_limits.inactive_threshold");
+    private static final Set<String> REJECTED_SETTINGS = Set.of(
+            "retention",
+            "allow_msg_counter",
+            "allow_msg_schedules",
+            "sealed",
+            "first_seq",
+            "mirror",
+            "sources",
+            "consumer_limits.max_ack_pending",
+            "consumer_limits.inactive_threshold");
 
     /** {@link MirroringRules} rejects the first on every stream, and {@link StreamRules} the second without a mirror. */
     private static final Set<String> REPORTED_ELSEWHERE = Set.of(StreamRequest.PLACEMENT_CLUSTER, "mirror_direct");
@@ -68,10 +76,16 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
             String key = settings.keyOf(unsupported.name());
             if (REJECTED_SETTINGS.contains(unsupported.name())
                     || StreamForms.LIMIT_SETTINGS.contains(unsupported.name())) {
-                diagnostics.add(Code.MR102, pathOf(path, key), """
+                diagnostics.add(
+                        Code.MR102,
+                        pathOf(path, key),
+                        """
                         The standby could not take over stream `%s`: %s.
 
-                        %s, or set `mirroring: false` on the stream to keep its messages in one site.""", stream.qualifiedName(), unsupported.cause(), describeRemedy(key));
+                        %s, or set `mirroring: false` on the stream to keep its messages in one site.""",
+                        stream.qualifiedName(),
+                        unsupported.cause(),
+                        describeRemedy(key));
             } else if (!REPORTED_ELSEWHERE.contains(unsupported.name())) {
                 warnOfStream(unsupported);
             }
@@ -79,21 +93,26 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
     }
 
     private static String describeRemedy(String key) {
-  return key.equals("retention") ? "Use `retention: interest` with a declared consumer, which also deletes finished jobs" : Messages.format("Remove `%s`", key);
-}
+        return key.equals("retention")
+                ? "Use `retention: interest` with a declared consumer, which also deletes finished jobs"
+                : Messages.format("Remove `%s`", key);
+    }
 
-private static Path pathOf(Path parent, String setting) {
-  Path path = parent;
-  for (String key : setting.split("\\.", 2)) { path = path.child(key); }
-  return path;
-}
+    private static Path pathOf(Path parent, String setting) {
+        Path path = parent;
+        for (String key : setting.split("\\.", 2)) {
+            path = path.child(key);
+        }
+        return path;
+    }
 
-private void warnOfStream(UnsupportedSetting unsupported) {
+    private void warnOfStream(UnsupportedSetting unsupported) {
         warn(Messages.format("stream `%s`", stream.qualifiedName()), path, unsupported);
     }
 
     private void warn(String subject, Path parent, UnsupportedSetting unsupported) {
-        diagnostics.add(Code.MR103, pathOf(parent, unsupported.name()), """
+        diagnostics.add(
+                Code.MR103, pathOf(parent, unsupported.name()), """
                 A switchover is refused while %s has this `%s`: %s.
 
                 Change or remove it, or set `mirroring: false` on the stream to keep its messages in one site.""", subject, unsupported.name(), unsupported.cause());

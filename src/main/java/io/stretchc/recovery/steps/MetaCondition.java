@@ -74,9 +74,13 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.noMetaLeaderClaim(this); }
+            return visitor.noMetaLeaderClaim(this);
+        }
 
-@Override public boolean excludesMetaLeader() { return true; }
+        @Override
+        public boolean excludesMetaLeader() {
+            return true;
+        }
     }
 
     /**
@@ -312,9 +316,13 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.noMetaLeaderKnown(this); }
+            return visitor.noMetaLeaderKnown(this);
+        }
 
-@Override public boolean excludesMetaLeader() { return true; }
+        @Override
+        public boolean excludesMetaLeader() {
+            return true;
+        }
     }
 
     /** The meta leader lists the server as a peer. No planner uses this condition, but the plan format includes it. */

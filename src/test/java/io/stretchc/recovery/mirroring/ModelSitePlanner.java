@@ -6,6 +6,7 @@ import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
@@ -15,6 +16,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.ClusterAction;
@@ -75,8 +77,8 @@ public record ModelSitePlanner(ModelSites sites, MirroredTopology topology) impl
             }
             stream.presentConsumers().stream()
                     .filter(consumer -> live == null || !live.consumers.containsKey(consumer.name()))
-                    .forEach(consumer -> changes.add(
-                            new ConsumerAction.CreateConsumer(id, consumer.name(), ConsumerEdit.creation(consumer))));
+                    .forEach(consumer -> changes.add(new ConsumerAction.CreateConsumer(
+                            id, consumer.name(), createWithDefaults(stream, consumer))));
         }
         actions.addAll(changes.build().actions());
         return new PlanResult.Planned(planOf(view.site(), actions));
@@ -126,5 +128,12 @@ public record ModelSitePlanner(ModelSites sites, MirroredTopology topology) impl
     private static ByHand byHand(Action action) {
         return new ByHand(
                 action.commands().stream().map(command -> "nats --version").toList(), "See the manual.");
+    }
+
+    /** The model stores a request as it is, whereas nats-server adds the defaults. */
+    private static List<StreamSettingChange> createWithDefaults(StreamSpec stream, ConsumerSpec consumer) {
+        List<StreamSettingChange> request = ConsumerEdit.creation(consumer);
+        return Lists.concat(
+                request, ConsumerEdit.changes(StreamEdit.apply("{}", request), stream, consumer, List.of()));
     }
 }

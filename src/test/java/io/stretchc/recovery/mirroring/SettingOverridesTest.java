@@ -131,17 +131,22 @@ class SettingOverridesTest {
         assertThat(operator.sites.listRecords(WEST, "APP", "settings.*")).isEmpty();
     }
 
-@Test
-void switchoverKeepsALimitThatAnApplicationHasRaised() throws StretchcException {
-  ModelOperator operator = withRaisedLimit();
-  operator.changePrimary();
+    @Test
+    void switchoverKeepsALimitThatAnApplicationHasRaised() throws StretchcException {
+        ModelOperator operator = withRaisedLimit();
+        operator.changePrimary();
 
-  operator.apply(operator.plan());
+        operator.apply(operator.plan());
 
-  assertThat(operator.sites.acceptsWrites(WEST, ORDERS)).isTrue();
-  assertThat(List.of(EAST, WEST)).allSatisfy(site ->
-     assertThat(operator.sites.get(site, ORDERS).describe().parsedConfig().maxMessages()).isEqualTo(1000));
-}
+        assertThat(operator.sites.acceptsWrites(WEST, ORDERS)).isTrue();
+        assertThat(List.of(EAST, WEST))
+                .allSatisfy(site -> assertThat(operator.sites
+                                .get(site, ORDERS)
+                                .describe()
+                                .parsedConfig()
+                                .maxMessages())
+                        .isEqualTo(1000));
+    }
 
     @Test
     void failbackKeepsALimitThatAnApplicationHasRaised() throws StretchcException {

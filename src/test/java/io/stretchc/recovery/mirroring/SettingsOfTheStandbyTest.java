@@ -86,13 +86,17 @@ class SettingsOfTheStandbyTest {
         Map<String, SiteConsumer> originals = operator.sites.get(EAST, ORDERS).consumers;
         messages.headMap(4L).values().forEach(message -> operator.sites.ledger.receive("audit", message));
         operator.sites.pause(Duration.ofMinutes(1));
-        originals.put("audit", new SiteConsumer("audit", config, OptionalLong.of(2), 0, created));
+        originals.put(
+                "audit",
+                new SiteConsumer("audit", config, OptionalLong.of(2), 0, /* hasUnfinishedMessages= */ false, created));
         operator.saveCheckpoint();
         assertThat(audit(WEST).startSequence()).isEqualTo(3);
         operator.changePrimary();
         assertThat(operator.tryPlan()).isInstanceOf(MirroredPlanResult.Refused.class);
 
-        originals.put("audit", new SiteConsumer("audit", config, OptionalLong.of(3), 0, created));
+        originals.put(
+                "audit",
+                new SiteConsumer("audit", config, OptionalLong.of(3), 0, /* hasUnfinishedMessages= */ false, created));
         operator.saveCheckpoint();
         operator.apply(operator.plan());
 

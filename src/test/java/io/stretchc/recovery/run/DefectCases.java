@@ -1,5 +1,4 @@
 package io.stretchc.recovery.run;
-import io.stretchc.cluster.snapshot.MetaGroup;
 
 import io.stretchc.cluster.served.AssetId;
 import io.stretchc.cluster.served.ClientDeletion;
@@ -7,6 +6,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
@@ -56,7 +56,7 @@ final class DefectCases {
                     case "ConsumerBlockedMove" -> needing("finish_move");
                     case "RejoinedServer" -> needing("repeat_removal");
                     case "LeaderWithoutQuorum" -> leaderWithoutQuorum();
-case "ExpiredRescue" -> needing("repeat_rescue");
+                    case "ExpiredRescue" -> needing("repeat_rescue");
                     case "UndoneLeaderMove" -> needing("repeat_leader_move");
                     default -> null;
                 });
@@ -202,13 +202,22 @@ case "ExpiredRescue" -> needing("repeat_rescue");
         return move.run;
     }
 
-
-private static SimulatedRun leaderWithoutQuorum() {
-  var run = SimulatedRun.of("recover", "2.15.1");
-  var survivor = new ServerName("emea_1");
-  run.cluster().intercept = (subject, payload) -> subject.equals("$JS.API.META.LEADER.STEPDOWN") && run.cluster().calls().stream().noneMatch(call -> call.contains("RESCUE")) ? Optional.of("{\"success\":true}") : Optional.empty();
-  run.cluster().snapshotFilter = snapshot -> hasRepaired(run) ? snapshot : snapshot.with(snapshot.servers(),
-      new MetaGroup(snapshot.meta().size(), snapshot.meta().members(), new MetaGroup.Live(survivor, List.of(survivor))), snapshot.streams());
-  return run;
-}
+    private static SimulatedRun leaderWithoutQuorum() {
+        var run = SimulatedRun.of("recover", "2.15.1");
+        var survivor = new ServerName("emea_1");
+        run.cluster().intercept = (subject, payload) -> subject.equals("$JS.API.META.LEADER.STEPDOWN")
+                        && run.cluster().calls().stream().noneMatch(call -> call.contains("RESCUE"))
+                ? Optional.of("{\"success\":true}")
+                : Optional.empty();
+        run.cluster().snapshotFilter = snapshot -> hasRepaired(run)
+                ? snapshot
+                : snapshot.with(
+                        snapshot.servers(),
+                        new MetaGroup(
+                                snapshot.meta().size(),
+                                snapshot.meta().members(),
+                                new MetaGroup.Live(survivor, List.of(survivor))),
+                        snapshot.streams());
+        return run;
+    }
 }

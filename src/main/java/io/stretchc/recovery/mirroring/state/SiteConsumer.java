@@ -28,6 +28,7 @@ public record SiteConsumer(
         String config,
         OptionalLong ackFloor,
         long ackedAboveFloor,
+        boolean hasUnfinishedMessages,
         @Nullable Instant created) {
 
     /** The end of the pause of a consumer whose site is not the primary. It tells that pause from any other. */
@@ -45,7 +46,7 @@ public record SiteConsumer(
 
     /** Creates a consumer that has acknowledged its messages in order. */
     public SiteConsumer(String name, String config, OptionalLong ackFloor) {
-        this(name, config, ackFloor, 0, null);
+        this(name, config, ackFloor, 0, /* hasUnfinishedMessages= */ false, null);
     }
 
     public static SiteConsumer of(ConsumerState consumer) {
@@ -57,6 +58,7 @@ public record SiteConsumer(
                         consumer.json(),
                         OptionalLong.of(ackFloorOf(live, consumer.json())),
                         countAckedAboveFloor(live),
+                        live.pending() + live.ackPending() > 0,
                         consumer.created());
     }
 

@@ -139,6 +139,11 @@ public record SiteStream(
                 .toList();
     }
 
+    /** Returns whether single messages can expire, which happens in a mirror and in its origin at different moments. */
+    public boolean allowsMessageTtl() {
+        return JsonText.parseOrMissing(config()).path("allow_msg_ttl").asBoolean();
+    }
+
     public boolean hasInterestRetention() {
         return JsonText.parseOrMissing(config()).path("retention").asText().equals("interest");
     }

@@ -173,8 +173,8 @@ public final class Deletions {
     }
 
     /**
-     * A mirror that was read later may have gaps of its own, and so may that of an object store, where {@link
-     * MissingMessages} tolerates them.
+     * A mirror that was read later may have gaps of its own. So may one whose messages expire singly, and that of an
+     * object store, where {@link MissingMessages} tolerates them.
      */
     private static boolean isEqualByCounts(StageContext.Pair pair) {
         SiteStream.Contents origin = pair.origin().stored();
@@ -182,8 +182,9 @@ public final class Deletions {
         if (mirror.messages() == 0) {
             return origin.messages() == 0 || origin.startSequence() > mirror.lastSequence();
         }
-        boolean areGapsComparable =
-                mirror.lastSequence() <= origin.lastSequence() && !pair.origin().isObjectStore();
+        boolean areGapsComparable = mirror.lastSequence() <= origin.lastSequence()
+                && !pair.origin().isObjectStore()
+                && !pair.mirror().allowsMessageTtl();
         return origin.startSequence() == mirror.startSequence()
                 && origin.countGaps() == mirror.countGaps()
                 && (origin.countGaps() == 0 || areGapsComparable);

@@ -96,8 +96,7 @@ public final class MirrorBarrier {
         return origin.stored().messages() > 0
                 && origin.consumers().stream().anyMatch(consumer -> consumer.ackedAboveFloor() > 0)
                 && origin.consumer(MirrorFeed.name(originSite))
-                        .filter(feed ->
-                                feed.ackFloor().orElse(0) < origin.stored().lastSequence())
+                        .filter(feed -> feed.ackFloor().isEmpty() || feed.hasUnfinishedMessages())
                         .isPresent();
     }
 

@@ -27,8 +27,6 @@ final class LeaderWithoutQuorum extends Defect {
         return plan.isFailover() && step.before().stream().anyMatch(Condition::excludesMetaLeader);
     }
 
-
-
     @Override
     public boolean isBestEffort() {
         return true;
