@@ -47,7 +47,7 @@ final class StandInFailoverIT {
             """;
 
     static IntStream runs() {
-        return IntStream.range(0, Integer.getInteger("failovers", 1));
+        return IntStream.range(Integer.getInteger("failovers.first", 0), Integer.getInteger("failovers", 1));
     }
 
     @ParameterizedTest
@@ -83,7 +83,9 @@ final class StandInFailoverIT {
                 assertIsComplete(application, stream);
             }
             assertThat(cluster.run("again", "sh", "-c", PLAN).waitFor()).isZero();
-            assertThat(read(directory, "again.log")).contains("No changes");
+            // A creation that the loss has interrupted takes effect afterwards, so that stream may still have to move.
+assertThat(read(directory, "again.log")).doesNotContain("campaign").doesNotContain(
+   survived.stream().map(stream -> "stream APP/" + stream.path("name").asText() + " ").toArray(String[]::new));
         }
     }
 

@@ -80,7 +80,7 @@ final class MirroredApplicationsIT {
                             east.consumer("TASKS", "worker").path("config").toString(),
                             "update");
                     sites.succeed("checkpoint", sites.topology());
-                    sites.succeed("status", sites.topology());
+                    sites.succeed("status", sites.topology(), "--exit-code");
                 });
                 assertThat(east.messages("TASKS")).as("the mirror takes no job").hasSize(1);
             }

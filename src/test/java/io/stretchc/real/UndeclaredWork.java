@@ -1,4 +1,5 @@
 package io.stretchc.real;
+import java.util.Objects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,7 +72,7 @@ final class UndeclaredWork {
                     expected.streams()
                             .put(
                                     name,
-                                    new Own(config, expected.streams().get(name).payloads()));
+                                    new Own(config, payloadsOf(name)));
                 }
                 default -> publish(primary, name);
             }
@@ -100,7 +101,9 @@ final class UndeclaredWork {
         publish(primary, name);
     }
 
-    private void delete(ApiClient primary, String name) {
+    private List<String> payloadsOf(String name) { return Objects.requireNonNull(expected.streams().get(name)).payloads(); }
+
+private void delete(ApiClient primary, String name) {
         primary.succeed("STREAM.DELETE." + name, "");
         expected.streams().remove(name);
     }
@@ -109,7 +112,7 @@ final class UndeclaredWork {
         for (int left = 1 + random.nextInt(4); left > 0; left--) {
             String payload = "message " + count++;
             primary.store("own." + name + ".x", payload);
-            expected.streams().get(name).payloads().add(payload);
+            payloadsOf(name).add(payload);
         }
     }
 

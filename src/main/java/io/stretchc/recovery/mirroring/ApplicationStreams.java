@@ -116,7 +116,7 @@ public record ApplicationStreams(MirroredTopology topology, MirroredState state)
         ObjectNode settings = findStatedSettings(config);
         if (hasOpenSettings(stream)
                 && !stream.acceptsWrites()
-                && JsonText.parseOrMissing(stream.metadata().get(StreamForms.OPEN_SETTINGS_KEY))
+                && JsonText.parseOrMissing(stream.metadata().getOrDefault(StreamForms.OPEN_SETTINGS_KEY, ""))
                         instanceof ObjectNode open) {
             settings.remove(StreamForms.ROLE_SETTINGS).setAll(open);
         }

@@ -43,7 +43,8 @@ public final class Defects {
             new ConsumerBlockedMove(),
             new RejoinedServer(),
             new LeaderWithoutQuorum(),
-            new ExpiredRescue(),
+            new OutrunSurvivor(),
+new ExpiredRescue(),
             new UndoneLeaderMove());
 
     private Defects() {}
