@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisabledOnOs(OS.WINDOWS)
 @Tag("slow")
 final class StandInFailoverIT {
+    private static final System.Logger LOG = System.getLogger(StandInFailoverIT.class.getName());
     private static final String VERSION = System.getProperty("failovers.version", "2.14.11");
     private static final int FIRST_PORT = Integer.getInteger("failovers.port", 20_840);
     private static final Duration STALL = Duration.ofSeconds(14);
@@ -78,14 +79,21 @@ final class StandInFailoverIT {
             }
             assertThat(apply.waitFor()).as(read(directory, "apply.log")).isZero();
 
+            read(directory, "apply.log")
+                    .lines()
+                    .filter(line -> line.contains("Repairing"))
+                    .forEach(line -> LOG.log(System.Logger.Level.INFO, line));
             assertThat(read(directory, "apply.log")).doesNotContain("persisted the assignment");
             for (JsonNode stream : survived) {
                 assertIsComplete(application, stream);
             }
             assertThat(cluster.run("again", "sh", "-c", PLAN).waitFor()).isZero();
             // A creation that the loss has interrupted takes effect afterwards, so that stream may still have to move.
-assertThat(read(directory, "again.log")).doesNotContain("campaign").doesNotContain(
-   survived.stream().map(stream -> "stream APP/" + stream.path("name").asText() + " ").toArray(String[]::new));
+            assertThat(read(directory, "again.log"))
+                    .doesNotContain("campaign")
+                    .doesNotContain(survived.stream()
+                            .map(stream -> "stream APP/" + stream.path("name").asText() + " ")
+                            .toArray(String[]::new));
         }
     }
 

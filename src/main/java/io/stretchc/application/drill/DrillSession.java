@@ -96,7 +96,7 @@ record DrillSession(
                 script.run(this);
             }
             progress().begin(DrillPhase.VERIFY);
-            violations.putAll(findLastingViolations());
+            violations.putAll(findLastingViolations(Set.of()));
             mark(Milestone.Kind.VERIFIED);
         });
         // Under load on a busy machine, every observation can find a replica behind. That is checked again without
@@ -107,7 +107,7 @@ record DrillSession(
         hold();
         stopLoad(load);
         if (replicasLagged) {
-            recordViolations(findLastingViolations());
+            recordViolations(findLastingViolations(violations.keySet()));
         }
         script.verifyAfterLoad(this);
         audit();
@@ -428,10 +428,10 @@ record DrillSession(
     }
 
     /** Returns the evidence of the invariants that stay violated, by code. */
-    private SortedMap<String, String> findLastingViolations() throws DrillException {
-        SortedMap<String, String> violations = verifyRepeatedly();
+    private SortedMap<String, String> findLastingViolations(Set<String> recorded) throws DrillException {
+        SortedMap<String, String> violations = verifyRepeatedly(recorded);
         if (violations.containsKey(CONSUMERS_HEALTHY_INVARIANT) && deleteExpiredConsumers()) {
-            violations = verifyRepeatedly();
+            violations = verifyRepeatedly(recorded);
         }
         if (violations.containsKey(NOTHING_STRANDED_INVARIANT) && awaitQueueCleanup()) {
             violations.remove(NOTHING_STRANDED_INVARIANT);
@@ -459,8 +459,10 @@ record DrillSession(
     /**
      * Runs {@code verify} until it passes, for up to a minute: under load, a single observation can find a replica one
      * message behind.
+     *
+     * @param recorded the checks that have failed for that long already, and are left out
      */
-    private SortedMap<String, String> verifyRepeatedly() throws DrillException {
+    private SortedMap<String, String> verifyRepeatedly(Set<String> recorded) throws DrillException {
         var violations = new TreeMap<String, String>();
         DrillShell.poll(VERIFY_RETRY_TIMEOUT, Duration.ZERO, () -> {
             CommandResult result = shell.run("verify", verifyCommand(), ExitCode.OK, ExitCode.DIFFERENT);
@@ -469,6 +471,7 @@ record DrillSession(
             }
             violations.clear();
             violations.putAll(CommandOutput.readViolations(result.out()).orElseThrow(result::toFailure));
+            violations.keySet().removeAll(recorded);
             if (results.wasRefused()) {
                 // The site was started manually, so leaders are wherever elections put them.
                 violations.remove(PREFERRED_LEADERS_INVARIANT);

@@ -19,6 +19,7 @@ import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.state.MirroredState;
+import io.stretchc.recovery.mirroring.state.ReplicaProcesses;
 import io.stretchc.recovery.mirroring.state.SiteState;
 import io.stretchc.recovery.mirroring.state.StreamHistory;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 public final class SiteConnections implements AutoCloseable {
     /** An election takes up to 9 s, and a split vote repeats it. */
     private static final Duration MAX_ELECTION_TIME = Duration.ofSeconds(20);
+
+    /** One election timeout. A failover leaves a stream without a leader closed, but the others must not wait long for it. */
+    private static final Duration MAX_STREAM_ELECTION_TIME = Duration.ofSeconds(10);
 
     private static final Duration ELECTION_POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -137,28 +141,45 @@ public final class SiteConnections implements AutoCloseable {
         return unlocked.isEmpty() ? state : observeWithoutLocking(sites);
     }
 
-    /** Observes the sites, and again while one of them can be expected to elect a meta leader, as after its restart. */
+    /** Observes the sites, and again while one of them can be expected to elect a leader, as after its restart. */
     MirroredState observeAfterElections(List<SiteName> sites) throws ApplyFailure, QueryFault {
-        Instant deadline = console.clock().now().plus(MAX_ELECTION_TIME);
+        Instant start = console.clock().now();
         MirroredState state = observe(sites);
-        Optional<SiteName> electing = findElecting(state);
-        while (electing.isPresent() && console.clock().now().isBefore(deadline)) {
-            console.showActivity(Messages.format("Waiting for a meta leader in site `%s`", electing.get()));
+        Optional<SiteName> electing = findElecting(state, start);
+        while (electing.isPresent()) {
+            console.showActivity(Messages.format("Waiting for an election in site `%s`", electing.get()));
             cluster(electing.get()).pause(ELECTION_POLL_INTERVAL);
             state = observe(sites);
-            electing = findElecting(state);
+            electing = findElecting(state, start);
         }
         return state;
     }
 
-    private Optional<SiteName> findElecting(MirroredState state) {
+    private Optional<SiteName> findElecting(MirroredState state, Instant start) {
+        Duration waited = Duration.between(start, console.clock().now());
         return state.sites().values().stream()
-                .filter(site -> !site.hasMetaLeader())
-                .filter(site -> Quorum.isReached(
-                        site.respondingServers().orElse(0),
-                        topologyOf(site.site()).backbone().servers().size()))
+                .filter(site -> (waited.compareTo(MAX_ELECTION_TIME) < 0 && electsMetaLeader(site))
+                        || (waited.compareTo(MAX_STREAM_ELECTION_TIME) < 0 && electsStreamLeader(site)))
                 .map(SiteState::site)
                 .findFirst();
+    }
+
+    private boolean electsMetaLeader(SiteState site) {
+        return !site.hasMetaLeader()
+                && Quorum.isReached(
+                        site.respondingServers().orElse(0),
+                        topologyOf(site.site()).backbone().servers().size());
+    }
+
+    private static boolean electsStreamLeader(SiteState site) {
+        return site.streams().values().stream()
+                .anyMatch(stream -> !stream.hasLeader()
+                        && Quorum.isReached(
+                                site.processes()
+                                        .getOrDefault(stream.id(), ReplicaProcesses.NONE)
+                                        .ids()
+                                        .size(),
+                                stream.parsedConfig().replicas()));
     }
 
     private record Observation(SiteName site, @Nullable ClusterSnapshot snapshot, String failure) {}

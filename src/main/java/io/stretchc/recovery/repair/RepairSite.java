@@ -43,6 +43,9 @@ public interface RepairSite {
     /** Gives the step its full timeout again, because a repair has brought its end nearer. */
     void restartTimeout();
 
+    /** Does the same for all running steps. */
+    void restartAllTimeouts();
+
     /** Returns whether one of these conditions keeps a running step from its call, or the verification from passing. */
     boolean blocksRunningStep(List<Condition> conditions, ClusterSnapshot snapshot);
 

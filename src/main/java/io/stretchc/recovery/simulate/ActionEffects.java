@@ -292,6 +292,9 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome moveMetaLeader(MoveMetaLeader action) {
         Meta meta = world.meta();
+        if (action.preferredLeaders().isEmpty()) { // That only ends a claim.
+            return new Done(world.with(meta.withLeader(null)));
+        }
         if (meta.leader() == null) {
             return refusedWithoutLeader();
         }

@@ -8,19 +8,30 @@ import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.compiler.conf.Fingerprints;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
+import io.stretchc.recovery.steps.ByHand;
+import io.stretchc.recovery.steps.RetagServer;
+import io.stretchc.recovery.steps.Risk;
+import io.stretchc.recovery.steps.StandInCondition;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** For each defect, by the name of its class, a cluster that has it. */
 final class DefectCases {
@@ -56,6 +67,7 @@ final class DefectCases {
                     case "ConsumerBlockedMove" -> needing("finish_move");
                     case "RejoinedServer" -> needing("repeat_removal");
                     case "LeaderWithoutQuorum" -> leaderWithoutQuorum();
+                    case "OutrunSurvivor" -> outrunSurvivor();
                     case "ExpiredRescue" -> needing("repeat_rescue");
                     case "UndoneLeaderMove" -> needing("repeat_leader_move");
                     default -> null;
@@ -219,5 +231,73 @@ final class DefectCases {
                                 new MetaGroup.Live(survivor, List.of(survivor))),
                         snapshot.streams());
         return run;
+    }
+
+    /** The stream {@code foo} has no leader until the ban of the stand-ins ends, which needs a restart of each. */
+    private static SimulatedRun outrunSurvivor() throws Exception {
+        var failover = PlannedScenario.of("recover", "2.12.15");
+        var steps = new ArrayList<>(failover.plan().steps());
+        List<ServerName> standIns =
+                Stream.of("us_1", "us_2", "us_3").map(ServerName::new).toList();
+        for (ServerName standIn : standIns) {
+            List<String> tags = failover.topology().backbone().standbys(Role.STAND_IN).stream()
+                    .filter(model -> model.name().equals(standIn))
+                    .findFirst()
+                    .orElseThrow()
+                    .tags();
+            steps.add(
+                    steps.size() - 1,
+                    new Step(
+                            new StepId("lift-ban-" + standIn),
+                            new RetagServer(standIn, tags, /* liftsBan= */ true),
+                            List.of(),
+                            List.of(new StandInCondition.MayCampaign(standIn)),
+                            Duration.ofMinutes(1),
+                            Risk.SAFE,
+                            "",
+                            new ByHand(List.of(), "Reload it."),
+                            ""));
+        }
+        var run = new SimulatedRun(new PlannedScenario(
+                failover.word(),
+                failover.start(),
+                failover.topology(),
+                failover.plan().withSteps(steps)));
+        run.runUntil("await-leader");
+        run.cluster().snapshotFilter = snapshot -> {
+            boolean isBanned = run.cluster().journal.stream()
+                            .filter(entry -> entry instanceof Entry.RepairCall call
+                                    && call.repair().wireName().equals("end_campaign_ban"))
+                            .count()
+                    <= standIns.size();
+            var bans = new Fingerprints(isBanned ? List.of(Fingerprints.tagOfBan("S-R3F-foo")) : List.of());
+            List<ServerState> servers = snapshot.servers().stream()
+                    .map(server -> standIns.contains(server.name())
+                            ? server.with(server.jetstream(), server.live().with(bans))
+                            : server)
+                    .toList();
+            return StuckClusters.withFoo(
+                    snapshot.with(servers, snapshot.meta(), snapshot.streams()),
+                    foo -> isBanned ? withLeaderlessGroup(foo) : foo);
+        };
+        return run;
+    }
+
+    private static StreamState withLeaderlessGroup(StreamState stream) {
+        return stream.with(
+                stream.members(),
+                stream.consumers(),
+                new StreamState.Live(
+                        true,
+                        null,
+                        stream.live().replicas(),
+                        null,
+                        List.of(),
+                        null,
+                        false,
+                        null,
+                        "S-R3F-foo",
+                        null,
+                        null));
     }
 }

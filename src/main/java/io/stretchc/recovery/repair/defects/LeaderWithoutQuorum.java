@@ -1,5 +1,6 @@
 package io.stretchc.recovery.repair.defects;
 
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.Defect;
 import io.stretchc.recovery.repair.Detector;
@@ -24,7 +25,9 @@ final class LeaderWithoutQuorum extends Defect {
 
     @Override
     public boolean appliesTo(Plan plan, Step step) {
-        return plan.isFailover() && step.before().stream().anyMatch(Condition::excludesMetaLeader);
+        return plan.isFailover()
+                && !ApprovalLimits.areExact(plan)
+                && step.before().stream().anyMatch(Condition::excludesMetaLeader);
     }
 
     @Override

@@ -79,6 +79,11 @@ final class RunningSite implements RepairSite {
     }
 
     @Override
+    public void restartAllTimeouts() {
+        session.timeoutRestarts++;
+    }
+
+    @Override
     public boolean blocksRunningStep(List<Condition> conditions, ClusterSnapshot snapshot) {
         return session.runningChains().stream().anyMatch(chain -> chain.isBlockedBy(conditions, snapshot));
     }

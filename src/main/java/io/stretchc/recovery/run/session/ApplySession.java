@@ -97,6 +97,9 @@ public final class ApplySession {
     /** When the latest observation of the cluster began. */
     public long lastObservationStartNanos;
 
+    /** How often a repair has given all running steps their full timeout again. */
+    public int timeoutRestarts;
+
     /** The progress lines of steps that finished before an earlier step did, by step number. */
     private final SortedMap<Integer, String> bufferedReports = new TreeMap<>();
 

@@ -59,6 +59,7 @@ public final class StepWatchdog {
     private final WaitProgress progress = new WaitProgress();
     private final Set<StreamId> listedStreams = new HashSet<>();
     private long timeoutStartNanos;
+    private int seenTimeoutRestarts;
 
     /** Creates the watchdog of a step that only its conditions can hold up. */
     public StepWatchdog(ApplySession session, Step step, StepConditions conditions, ReloadVerifier reloadVerifier) {
@@ -110,9 +111,11 @@ public final class StepWatchdog {
                 session.clock().nanos());
         if (progress.observe(conditions.awaited(snapshot, calls), snapshot)
                 || isWatchedByDriver(calls)
-                || isSavingStream()) {
+                || isSavingStream()
+                || seenTimeoutRestarts != session.timeoutRestarts) {
             restartTimeout();
         }
+        seenTimeoutRestarts = session.timeoutRestarts;
         if (hasTimedOut() && !isCopyingStores(calls)) {
             String obstacle = otherObstacle
                     .apply(snapshot)
