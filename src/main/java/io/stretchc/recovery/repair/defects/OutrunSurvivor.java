@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+
 
 /**
  * A stand-in that may not campaign still raises its term at each election timeout. If the survivor has been stalled, it keeps
@@ -41,7 +41,10 @@ final class OutrunSurvivor extends Defect {
     /** Longer than an election timeout. */
     private static final Duration TIME_TO_WIN = Duration.ofSeconds(10);
 
-    private static final int MAX_RESTARTS = 2;
+    /** The first calls may only move leaders off the server. */
+private static final int MAX_CALLS_PER_SERVER = 6;
+
+private static final Duration EFFECT_TIME = Duration.ofMillis(500);
     private static final String CAUSE = "a stream or consumer in which the stand-ins may not campaign has no leader";
 
     OutrunSurvivor() {
@@ -71,18 +74,17 @@ final class OutrunSurvivor extends Defect {
         return Objects.requireNonNull(lifting.action().server());
     }
 
-    private final class Watch implements Detector {
+    /** @param savedLog what the server must have in its Raft snapshot when it is first seen with another ID */
+private record BeforeRestart(String serverId, Condition savedLog) {}
+
+private final class Watch implements Detector {
         private final RepairSite site;
         private final List<Step> liftings;
-        private final List<ServerName> restarts = new ArrayList<>();
-        private final Set<ServerName> recovered = new HashSet<>();
+        private final List<ServerName> calls = new ArrayList<>();
+private final Map<ServerName, BeforeRestart> awaited = new HashMap<>();
+private final Set<ServerName> recovered = new HashSet<>();
 
-        /** What each stand-in must have in its Raft snapshot when it returns from its restart. */
-        private final Map<ServerName, Condition> savedLogs = new HashMap<>();
-
-        private @Nullable ServerName restarting;
-
-        Watch(RepairSite site) {
+Watch(RepairSite site) {
             this.site = site;
             this.liftings = site.plan().steps().stream()
                     .filter(step -> appliesTo(site.plan(), step))
@@ -93,48 +95,46 @@ final class OutrunSurvivor extends Defect {
         public List<Repair> detect(ClusterSnapshot snapshot) {
             List<ServerName> standIns =
                     liftings.stream().map(OutrunSurvivor::serverOf).toList();
-            if (restarting != null && new MetaCurrent(List.of(restarting)).holds(snapshot)) {
-                if (Objects.requireNonNull(savedLogs.get(restarting)).holds(snapshot)) {
-                    recovered.add(restarting);
-                }
-                restarting = null;
-            }
-            boolean isStuck = new MetaCurrent(standIns).holds(snapshot)
+            standIns.forEach(standIn -> recordRestart(standIn, snapshot));
+boolean isStuck = new MetaCurrent(standIns).holds(snapshot)
                     && standIns.stream().anyMatch(standIn -> new BannedGroupsLed(standIn).isViolated(snapshot));
-            boolean isDue = site.hasLasted(kind(), isStuck, TIME_TO_WIN) || (isStuck && !restarts.isEmpty());
+            boolean isDue = site.hasLasted(kind(), isStuck, TIME_TO_WIN) || (isStuck && !calls.isEmpty());
 
-            if (!isDue || restarting != null) {
+            if (!isDue) {
                 return List.of();
             }
             return (recovered.containsAll(standIns) ? findLifting(snapshot) : findRestart(snapshot))
                     .stream().toList();
         }
 
-        private Optional<Repair> findRestart(ClusterSnapshot snapshot) {
-            // The streams without a leader have no quorum that a restart could cost.
-            ClusterSnapshot working = snapshot.with(
-                    snapshot.servers(),
-                    snapshot.meta(),
-                    snapshot.streams().stream()
-                            .filter(stream -> ReplicaGroup.allOf(stream).allMatch(ReplicaGroup::hasLeader))
-                            .toList());
-            Optional<Step> next = liftings.stream()
-                    .filter(step -> !recovered.contains(serverOf(step)))
-                    .filter(step -> Collections.frequency(restarts, serverOf(step)) < MAX_RESTARTS)
-                    .filter(step -> new QuorumWithout(serverOf(step)).holds(working))
-                    .findFirst();
-            next.map(OutrunSurvivor::serverOf)
-                    .ifPresent(standIn -> savedLogs.computeIfAbsent(
-                            standIn, unused -> new MetaSnapshotSaved(List.of(standIn)).startingAt(snapshot)));
-            return next.map(this::restart);
-        }
+        private void recordRestart(ServerName standIn, ClusterSnapshot snapshot) {
+  BeforeRestart before = awaited.get(standIn);
+  if (before != null && new MetaCurrent(List.of(standIn)).holds(snapshot) && !idOf(standIn, snapshot).equals(before.serverId())) {
+    awaited.remove(standIn);
+    if (before.savedLog().holds(snapshot)) { recovered.add(standIn); }
+  }
+}
 
-        private Repair restart(Step lifting) {
-            return Repair.of(CAUSE, new RestartServer(serverOf(lifting), Role.STAND_IN))
-                    .onBehalfOf(lifting);
-        }
+private static String idOf(ServerName server, ClusterSnapshot snapshot) {
+  return snapshot.server(server).orElseThrow().live().id();
+}
 
-        private Optional<Repair> findLifting(ClusterSnapshot snapshot) {
+private Optional<Repair> findRestart(ClusterSnapshot snapshot) {
+  Optional<Step> next = liftings.stream()
+      .filter(step -> !recovered.contains(serverOf(step)))
+      .filter(step -> Collections.frequency(calls, serverOf(step)) < MAX_CALLS_PER_SERVER)
+      .filter(step -> new QuorumWithout(serverOf(step)).holds(snapshot))
+      .findFirst();
+  next.map(OutrunSurvivor::serverOf).ifPresent(standIn -> awaited.putIfAbsent(standIn,
+      new BeforeRestart(idOf(standIn, snapshot), new MetaSnapshotSaved(List.of(standIn)).startingAt(snapshot))));
+  return next.map(this::restart);
+}
+
+private Repair restart(Step lifting) {
+  return Repair.of(CAUSE, new RestartServer(serverOf(lifting), Role.STAND_IN)).withEffectTime(EFFECT_TIME).onBehalfOf(lifting);
+}
+
+private Optional<Repair> findLifting(ClusterSnapshot snapshot) {
             return Repair.ofAny(
                     CAUSE,
                     liftings.stream()
@@ -147,7 +147,7 @@ final class OutrunSurvivor extends Defect {
         @Override
         public Optional<Repair> findCompletion(ClusterSnapshot snapshot) {
             return liftings.stream()
-                    .filter(step -> site.progress().hasRepair(step.id(), kind()) && !restarts.contains(serverOf(step)))
+                    .filter(step -> site.progress().hasRepair(step.id(), kind()) && !calls.contains(serverOf(step)))
                     .filter(step -> !site.progress().isDone(step.id())
                             && snapshot.server(serverOf(step)).isEmpty())
                     .findFirst()
@@ -158,9 +158,9 @@ final class OutrunSurvivor extends Defect {
         public void beforeRemedy(Repair remedy) {
             ServerName server = remedy.actions().get(0).restartedServer();
             if (server != null) {
-                restarts.add(server);
+                calls.add(server);
                 site.restartAllTimeouts();
-                restarting = savedLogs.containsKey(server) ? server : null;
+                
             }
         }
     }
