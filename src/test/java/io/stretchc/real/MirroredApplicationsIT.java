@@ -25,10 +25,8 @@ final class MirroredApplicationsIT {
     private static final String VERSION = "2.15.4";
     private static final String APP = "APP";
 
-    /** The limit shortens the time for which the stream waits for its standby. */
     private static final String TASKS =
-            "{ name: TASKS, account: APP, retention: interest, consumer_limits: { inactive_threshold: 10s },"
-                    + " consumers: [{ name: worker, ack_policy: explicit }] }";
+            "{ name: TASKS, account: APP, retention: interest, consumers: [{ name: worker }] }";
 
     @TempDir
     private Path home = Path.of("");
@@ -54,6 +52,7 @@ final class MirroredApplicationsIT {
     }
 
     @Test
+    @Tag("long")
     void anInterestStreamWorksWhileItsStandbyIsDownAndIsProtectedAgainAfterwards() throws Exception {
         try (var sites = new PlainMirroredSites(home, VERSION, FIRST_PORT, 1, List.of(TASKS))) {
             sites.deploy();
@@ -65,20 +64,10 @@ final class MirroredApplicationsIT {
                 east.store("TASKS", "pending");
 
                 await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-                    east.createConsumer(
-                            "TASKS",
-                            "worker",
-                            east.consumer("TASKS", "worker").path("config").toString(),
-                            "update");
                     assertThat(east.messages("TASKS")).hasSize(1);
                 });
                 sites.start(WEST);
                 await().atMost(Duration.ofMinutes(2)).pollInSameThread().untilAsserted(() -> {
-                    east.createConsumer(
-                            "TASKS",
-                            "worker",
-                            east.consumer("TASKS", "worker").path("config").toString(),
-                            "update");
                     sites.succeed("checkpoint", sites.topology());
                     sites.succeed("status", sites.topology(), "--exit-code");
                 });

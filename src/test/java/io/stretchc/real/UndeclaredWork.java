@@ -1,5 +1,4 @@
 package io.stretchc.real;
-import java.util.Objects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -69,10 +69,7 @@ final class UndeclaredWork {
                 case 2 -> {
                     String config = configOf(name);
                     primary.succeed("STREAM.UPDATE." + name, config);
-                    expected.streams()
-                            .put(
-                                    name,
-                                    new Own(config, payloadsOf(name)));
+                    expected.streams().put(name, new Own(config, payloadsOf(name)));
                 }
                 default -> publish(primary, name);
             }
@@ -101,9 +98,11 @@ final class UndeclaredWork {
         publish(primary, name);
     }
 
-    private List<String> payloadsOf(String name) { return Objects.requireNonNull(expected.streams().get(name)).payloads(); }
+    private List<String> payloadsOf(String name) {
+        return Objects.requireNonNull(expected.streams().get(name)).payloads();
+    }
 
-private void delete(ApiClient primary, String name) {
+    private void delete(ApiClient primary, String name) {
         primary.succeed("STREAM.DELETE." + name, "");
         expected.streams().remove(name);
     }

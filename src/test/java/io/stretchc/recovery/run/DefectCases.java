@@ -1,4 +1,5 @@
 package io.stretchc.recovery.run;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.served.AssetId;
@@ -267,8 +268,10 @@ final class DefectCases {
         run.runUntil("await-leader");
         run.cluster().snapshotFilter = snapshot -> {
             boolean isBanned = run.printedLines.stream().noneMatch(line -> line.contains("Reloaded"));
-assertThat(isBanned || run.cluster().completedRestarts >= standIns.size()).as("the restarts precede the reload").isTrue();
-var bans = new Fingerprints(isBanned ? List.of(Fingerprints.tagOfBan("S-R3F-foo")) : List.of());
+            assertThat(isBanned || run.cluster().completedRestarts >= standIns.size())
+                    .as("the restarts precede the reload")
+                    .isTrue();
+            var bans = new Fingerprints(isBanned ? List.of(Fingerprints.tagOfBan("S-R3F-foo")) : List.of());
             List<ServerState> servers = snapshot.servers().stream()
                     .map(server -> standIns.contains(server.name())
                             ? server.with(server.jetstream(), server.live().with(bans))

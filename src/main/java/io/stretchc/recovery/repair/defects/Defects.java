@@ -44,7 +44,7 @@ public final class Defects {
             new RejoinedServer(),
             new LeaderWithoutQuorum(),
             new OutrunSurvivor(),
-new ExpiredRescue(),
+            new ExpiredRescue(),
             new UndoneLeaderMove());
 
     private Defects() {}

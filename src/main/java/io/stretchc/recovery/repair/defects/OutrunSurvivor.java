@@ -1,7 +1,6 @@
 package io.stretchc.recovery.repair.defects;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
@@ -30,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-
 /**
  * A stand-in that may not campaign still raises its term at each election timeout. If the survivor has been stalled, it keeps
  * campaigning with a term that is already outdated (2.12.15). It wins at once if it hears the stand-ins, so their ban must
@@ -42,9 +40,9 @@ final class OutrunSurvivor extends Defect {
     private static final Duration TIME_TO_WIN = Duration.ofSeconds(10);
 
     /** The first calls may only move leaders off the server. */
-private static final int MAX_CALLS_PER_SERVER = 6;
+    private static final int MAX_CALLS_PER_SERVER = 6;
 
-private static final Duration EFFECT_TIME = Duration.ofMillis(500);
+    private static final Duration EFFECT_TIME = Duration.ofMillis(500);
     private static final String CAUSE = "a stream or consumer in which the stand-ins may not campaign has no leader";
 
     OutrunSurvivor() {
@@ -75,16 +73,16 @@ private static final Duration EFFECT_TIME = Duration.ofMillis(500);
     }
 
     /** @param savedLog what the server must have in its Raft snapshot when it is first seen with another ID */
-private record BeforeRestart(String serverId, Condition savedLog) {}
+    private record BeforeRestart(String serverId, Condition savedLog) {}
 
-private final class Watch implements Detector {
+    private final class Watch implements Detector {
         private final RepairSite site;
         private final List<Step> liftings;
         private final List<ServerName> calls = new ArrayList<>();
-private final Map<ServerName, BeforeRestart> awaited = new HashMap<>();
-private final Set<ServerName> recovered = new HashSet<>();
+        private final Map<ServerName, BeforeRestart> awaited = new HashMap<>();
+        private final Set<ServerName> recovered = new HashSet<>();
 
-Watch(RepairSite site) {
+        Watch(RepairSite site) {
             this.site = site;
             this.liftings = site.plan().steps().stream()
                     .filter(step -> appliesTo(site.plan(), step))
@@ -96,7 +94,7 @@ Watch(RepairSite site) {
             List<ServerName> standIns =
                     liftings.stream().map(OutrunSurvivor::serverOf).toList();
             standIns.forEach(standIn -> recordRestart(standIn, snapshot));
-boolean isStuck = new MetaCurrent(standIns).holds(snapshot)
+            boolean isStuck = new MetaCurrent(standIns).holds(snapshot)
                     && standIns.stream().anyMatch(standIn -> new BannedGroupsLed(standIn).isViolated(snapshot));
             boolean isDue = site.hasLasted(kind(), isStuck, TIME_TO_WIN) || (isStuck && !calls.isEmpty());
 
@@ -108,33 +106,43 @@ boolean isStuck = new MetaCurrent(standIns).holds(snapshot)
         }
 
         private void recordRestart(ServerName standIn, ClusterSnapshot snapshot) {
-  BeforeRestart before = awaited.get(standIn);
-  if (before != null && new MetaCurrent(List.of(standIn)).holds(snapshot) && !idOf(standIn, snapshot).equals(before.serverId())) {
-    awaited.remove(standIn);
-    if (before.savedLog().holds(snapshot)) { recovered.add(standIn); }
-  }
-}
+            BeforeRestart before = awaited.get(standIn);
+            if (before != null
+                    && new MetaCurrent(List.of(standIn)).holds(snapshot)
+                    && !idOf(standIn, snapshot).equals(before.serverId())) {
+                awaited.remove(standIn);
+                if (before.savedLog().holds(snapshot)) {
+                    recovered.add(standIn);
+                }
+            }
+        }
 
-private static String idOf(ServerName server, ClusterSnapshot snapshot) {
-  return snapshot.server(server).orElseThrow().live().id();
-}
+        private static String idOf(ServerName server, ClusterSnapshot snapshot) {
+            return snapshot.server(server).orElseThrow().live().id();
+        }
 
-private Optional<Repair> findRestart(ClusterSnapshot snapshot) {
-  Optional<Step> next = liftings.stream()
-      .filter(step -> !recovered.contains(serverOf(step)))
-      .filter(step -> Collections.frequency(calls, serverOf(step)) < MAX_CALLS_PER_SERVER)
-      .filter(step -> new QuorumWithout(serverOf(step)).holds(snapshot))
-      .findFirst();
-  next.map(OutrunSurvivor::serverOf).ifPresent(standIn -> awaited.putIfAbsent(standIn,
-      new BeforeRestart(idOf(standIn, snapshot), new MetaSnapshotSaved(List.of(standIn)).startingAt(snapshot))));
-  return next.map(this::restart);
-}
+        private Optional<Repair> findRestart(ClusterSnapshot snapshot) {
+            Optional<Step> next = liftings.stream()
+                    .filter(step -> !recovered.contains(serverOf(step)))
+                    .filter(step -> Collections.frequency(calls, serverOf(step)) < MAX_CALLS_PER_SERVER)
+                    .filter(step -> new QuorumWithout(serverOf(step)).holds(snapshot))
+                    .findFirst();
+            next.map(OutrunSurvivor::serverOf)
+                    .ifPresent(standIn -> awaited.putIfAbsent(
+                            standIn,
+                            new BeforeRestart(
+                                    idOf(standIn, snapshot),
+                                    new MetaSnapshotSaved(List.of(standIn)).startingAt(snapshot))));
+            return next.map(this::restart);
+        }
 
-private Repair restart(Step lifting) {
-  return Repair.of(CAUSE, new RestartServer(serverOf(lifting), Role.STAND_IN)).withEffectTime(EFFECT_TIME).onBehalfOf(lifting);
-}
+        private Repair restart(Step lifting) {
+            return Repair.of(CAUSE, new RestartServer(serverOf(lifting), Role.STAND_IN))
+                    .withEffectTime(EFFECT_TIME)
+                    .onBehalfOf(lifting);
+        }
 
-private Optional<Repair> findLifting(ClusterSnapshot snapshot) {
+        private Optional<Repair> findLifting(ClusterSnapshot snapshot) {
             return Repair.ofAny(
                     CAUSE,
                     liftings.stream()
@@ -160,7 +168,6 @@ private Optional<Repair> findLifting(ClusterSnapshot snapshot) {
             if (server != null) {
                 calls.add(server);
                 site.restartAllTimeouts();
-                
             }
         }
     }
