@@ -1,4 +1,5 @@
 package io.stretchc.real;
+import io.stretchc.recovery.steps.StandInCondition;
 
 import io.stretchc.change.stop.CatchUp;
 import io.stretchc.change.stop.StopCheck;
@@ -88,7 +89,9 @@ record EveryCheck(ResolvedTopology topology, ClusterSnapshot complete) {
             complete.server(server).ifPresent(state -> conditions.addAll(aboutChangesOf(state)));
             complete.streams().forEach(stream -> conditions.addAll(about(StreamId.of(stream), server)));
         }
-        conditions.addAll(about(new ServerName("absent")));
+        conditions.add(new StandInCondition.YoungGroupsProtected(
+ ServerModel.names(topology.backbone().servers()).stream().skip(1).toList(), List.of(), /* postponesSnapshots= */ true));
+conditions.addAll(about(new ServerName("absent")));
         complete.streams().forEach(stream -> conditions.addAll(about(stream)));
         return conditions;
     }
@@ -109,7 +112,9 @@ record EveryCheck(ResolvedTopology topology, ClusterSnapshot complete) {
                 new MetaCondition.NotMetaPeer(server.peerId()),
                 new MetaCondition.ReportedOffline(servers),
                 new MetaCondition.MetaLeaderAmong(servers),
-                new MetaCondition.QuorumWithout(server));
+                new MetaCondition.QuorumWithout(server),
+new StandInCondition.BannedGroupsLed(server),
+new StandInCondition.MayCampaign(server));
     }
 
     private static List<Condition> aboutChangesOf(ServerState server) {

@@ -1,4 +1,5 @@
 package io.stretchc.real;
+import io.stretchc.recovery.steps.StandInCondition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -342,7 +343,7 @@ final class RunbookIT {
                 runExpecting(0, "lab", "kill", stop.server().text());
             }
             for (Condition condition : step.before()) {
-                if (condition instanceof MetaSnapshotSaved && request.contains(condition.describe())) {
+                if ((condition instanceof MetaSnapshotSaved || condition instanceof StandInCondition.YoungGroupsProtected) && request.contains(condition.describe())) {
                     await().pollInterval(Duration.ofSeconds(2))
                             .until(() -> condition.holds(
                                     runExpecting(0, "observe", STRETCH).snapshot()));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows what a command is doing or waiting for, once that takes long. On a terminal, this is a last line that is
- * updated in place and erased before other output. Elsewhere, it is a new line at growing intervals.
+ * updated in place and erased before other output. Elsewhere, it is a new line every few seconds.
  */
 public final class WaitIndicator {
     /** Begins the line of a wait that is not written to a terminal. */

@@ -86,13 +86,13 @@ class WaitIndicatorTest {
     }
 
     @Test
-    void inAPipeTheIndicatorPrintsLinesAtGrowingIntervals() {
+    void inAPipeTheIndicatorIsNeverSilentForTenSeconds() {
         Console console = console(Terminal.NONE);
 
         console.waits("servers");
         advanceSeconds(console, 100);
 
-        assertThat(shown.toString().lines()).hasSize(6).allMatch(line -> line.contains("servers"));
+        assertThat(shown.toString().lines()).hasSizeBetween(11, 20).allMatch(line -> line.contains("servers"));
         shown.toString().lines().distinct().forEach(wording::expect);
     }
 

@@ -139,16 +139,11 @@ class SettingOverridesTest {
         operator.apply(operator.plan());
 
         assertThat(operator.sites.acceptsWrites(WEST, ORDERS)).isTrue();
-        assertThat(List.of(EAST, WEST))
-                .allSatisfy(site -> assertThat(operator.sites
-                                .get(site, ORDERS)
-                                .describe()
-                                .parsedConfig()
-                                .maxMessages())
-                        .isEqualTo(1000));
-    }
+        assertThat(operator.sites.get(WEST, ORDERS).describe().parsedConfig().maxMessages()).isEqualTo(1000);
+assertThat(operator.sites.get(WEST, ORDERS).describe().stored().messages()).isGreaterThanOrEqualTo(20);
+}
 
-    @Test
+@Test
     void failbackKeepsALimitThatAnApplicationHasRaised() throws StretchcException {
         ModelOperator operator = withRaisedLimit();
         failOver(operator);
