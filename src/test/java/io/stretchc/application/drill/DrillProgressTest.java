@@ -32,7 +32,7 @@ class DrillProgressTest {
     private int exitCode;
 
     @Test
-    void aLogHasOneLineForEachPhaseAndNothingElse() {
+    void aLogHasOneLineForEachPhaseAndForEachLongWait() {
         DrillShell shell = shell(Terminal.NONE, /* verbose= */ false);
 
         runPhase(shell, DrillPhase.START_LAB, "2.10.27");
@@ -47,7 +47,7 @@ class DrillProgressTest {
             runPhase(shell, phase, "site us");
         }
 
-        assertThat(err.toString().lines()).hasSize(8);
+        assertThat(err.toString().lines()).hasSize(16).filteredOn(line -> line.startsWith("[")).hasSize(8);
         new GoldenFile(Path.of("src/test/golden/lab/drill-phases.txt")).assertMatches(err.toString());
     }
 
