@@ -73,6 +73,9 @@ final class StandInFailoverIT {
                     .as(read(directory, "plan.log"))
                     .isZero();
             assertThat(read(directory, "failover.yaml")).contains("no_campaign_in");
+            if (run % 20 == 19) {
+                awaitEndOfBans(cluster, directory);
+            }
             Process apply = cluster.run("apply", "sh", "-c", APPLY);
             if (run % 2 == 0) {
                 stallHolder(cluster, system, application, survived);
@@ -95,6 +98,17 @@ final class StandInFailoverIT {
                             .map(stream -> "stream APP/" + stream.path("name").asText() + " ")
                             .toArray(String[]::new));
         }
+    }
+
+    /** An operator can take so long to approve that a new plan would have no bans. */
+    private static void awaitEndOfBans(FailoverCluster cluster, Path directory) {
+        await().atMost(Duration.ofMinutes(3))
+                .pollInSameThread()
+                .pollInterval(Duration.ofSeconds(5))
+                .until(() -> cluster.run("later", "sh", "-c", PLAN.replace("failover.yaml", "later.yaml"))
+                                        .waitFor()
+                                == 0
+                        && !read(directory, "later.yaml").contains("no_campaign_in"));
     }
 
     private static String read(Path directory, String file) throws IOException {

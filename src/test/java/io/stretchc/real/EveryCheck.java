@@ -1,5 +1,4 @@
 package io.stretchc.real;
-import io.stretchc.recovery.steps.StandInCondition;
 
 import io.stretchc.change.stop.CatchUp;
 import io.stretchc.change.stop.StopCheck;
@@ -26,6 +25,7 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.ConsumerCondition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition;
+import io.stretchc.recovery.steps.StandInCondition;
 import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamId;
@@ -90,8 +90,12 @@ record EveryCheck(ResolvedTopology topology, ClusterSnapshot complete) {
             complete.streams().forEach(stream -> conditions.addAll(about(StreamId.of(stream), server)));
         }
         conditions.add(new StandInCondition.YoungGroupsProtected(
- ServerModel.names(topology.backbone().servers()).stream().skip(1).toList(), List.of(), /* postponesSnapshots= */ true));
-conditions.addAll(about(new ServerName("absent")));
+                ServerModel.names(topology.backbone().servers()).stream()
+                        .skip(1)
+                        .toList(),
+                List.of(),
+                /* postponesSnapshots= */ true));
+        conditions.addAll(about(new ServerName("absent")));
         complete.streams().forEach(stream -> conditions.addAll(about(stream)));
         return conditions;
     }
@@ -113,8 +117,8 @@ conditions.addAll(about(new ServerName("absent")));
                 new MetaCondition.ReportedOffline(servers),
                 new MetaCondition.MetaLeaderAmong(servers),
                 new MetaCondition.QuorumWithout(server),
-new StandInCondition.BannedGroupsLed(server),
-new StandInCondition.MayCampaign(server));
+                new StandInCondition.BannedGroupsLed(server),
+                new StandInCondition.MayCampaign(server));
     }
 
     private static List<Condition> aboutChangesOf(ServerState server) {

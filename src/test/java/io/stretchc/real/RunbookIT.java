@@ -1,5 +1,4 @@
 package io.stretchc.real;
-import io.stretchc.recovery.steps.StandInCondition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.recovery.steps.ClusterAction;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
+import io.stretchc.recovery.steps.StandInCondition;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import java.io.IOException;
@@ -343,7 +343,9 @@ final class RunbookIT {
                 runExpecting(0, "lab", "kill", stop.server().text());
             }
             for (Condition condition : step.before()) {
-                if ((condition instanceof MetaSnapshotSaved || condition instanceof StandInCondition.YoungGroupsProtected) && request.contains(condition.describe())) {
+                if ((condition instanceof MetaSnapshotSaved
+                                || condition instanceof StandInCondition.YoungGroupsProtected)
+                        && request.contains(condition.describe())) {
                     await().pollInterval(Duration.ofSeconds(2))
                             .until(() -> condition.holds(
                                     runExpecting(0, "observe", STRETCH).snapshot()));

@@ -1,5 +1,4 @@
 package io.stretchc.real;
-import io.stretchc.compiler.conf.Fingerprints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.real.RecordedReplies.Request;
 import io.stretchc.recovery.steps.Condition;
@@ -110,7 +110,8 @@ final class WithheldRepliesIT {
 
         assertThat(cluster.withholdEach(WithheldRepliesIT::loseConsumers, snapshot -> true))
                 .doesNotContain("IV210");
-assertThat(cluster.withholdEach(WithheldRepliesIT::banCampaigns, snapshot -> true)).doesNotContain("status");
+        assertThat(cluster.withholdEach(WithheldRepliesIT::banCampaigns, snapshot -> true))
+                .doesNotContain("status");
 
         if (!ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(
                 Objects.requireNonNull(cluster.topology.backbone().version()))) {
@@ -158,18 +159,21 @@ assertThat(cluster.withholdEach(WithheldRepliesIT::banCampaigns, snapshot -> tru
     }
 
     /** No server may campaign in the group of any stream, and none leads one. */
-private static void banCampaigns(Request request, ObjectNode reply) {
-  String group = "S-R3F-young";
-  for (String path : List.of("/server/tags", "/data/tags")) {
-    if (reply.at(path) instanceof ArrayNode tags) { tags.add(Fingerprints.tagOfBan(group)); }
-  }
-  reply.findValues("stream_detail").forEach(streams -> streams.forEach(stream -> {
-    ((ObjectNode) stream).put("stream_raft_group", group);
-    stream.withObject("/cluster").put("raft_group", group).remove("leader");
-  }));
-}
+    private static void banCampaigns(Request request, ObjectNode reply) {
+        String group = "S-R3F-young";
+        for (String path : List.of("/server/tags", "/data/tags")) {
+            if (reply.at(path) instanceof ArrayNode tags) {
+                tags.add(Fingerprints.tagOfBan(group));
+            }
+        }
+        reply.findValues("stream_detail")
+                .forEach(streams -> streams.forEach(stream -> {
+                    ((ObjectNode) stream).put("stream_raft_group", group);
+                    stream.withObject("/cluster").put("raft_group", group).remove("leader");
+                }));
+    }
 
-/** The meta leader lists the consumers, but no server runs them. */
+    /** The meta leader lists the consumers, but no server runs them. */
     private static void loseConsumers(Request request, ObjectNode reply) {
         reply.findValues("consumer_detail").forEach(consumers -> ((ArrayNode) consumers).removeAll());
         if (request.endpoint().startsWith("$JS.API.CONSUMER.INFO.")) {

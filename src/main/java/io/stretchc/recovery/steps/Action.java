@@ -101,6 +101,16 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return this;
     }
 
+    /** Returns the action without the bans of a stand-in, which follow the state of the cluster and need no approval. */
+    default Action withoutBans() {
+        return this;
+    }
+
+    /** Returns whether the action only ends the bans of a stand-in. */
+    default boolean liftsBan() {
+        return false;
+    }
+
     /** Returns the stream that the action concerns, or null if it concerns servers or the entire cluster. */
     default @Nullable StreamId stream() {
         return null;

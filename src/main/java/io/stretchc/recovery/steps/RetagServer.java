@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 public record RetagServer(
         @JsonProperty("server") ServerName server,
         @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
-        @JsonProperty("lifts_ban") @Stored(optional = true) boolean liftsBan)
+
+        @Override @JsonProperty("lifts_ban") @Stored(optional = true)
+        boolean liftsBan)
         implements Action.OnServer {
     public RetagServer(ServerName server, List<String> tags) {
         this(server, tags, /* liftsBan= */ false);

@@ -47,6 +47,11 @@ public record StartServer(
     }
 
     @Override
+    public Action withoutBans() {
+        return new StartServer(server, role, site, blank);
+    }
+
+    @Override
     public String title() {
         return "Start " + NameLists.describeServer(role, server) + " in site " + site + (blank ? " (empty store)" : "");
     }

@@ -47,7 +47,10 @@ class DrillProgressTest {
             runPhase(shell, phase, "site us");
         }
 
-        assertThat(err.toString().lines()).hasSize(16).filteredOn(line -> line.startsWith("[")).hasSize(8);
+        assertThat(err.toString().lines())
+                .hasSize(16)
+                .filteredOn(line -> line.startsWith("["))
+                .hasSize(8);
         new GoldenFile(Path.of("src/test/golden/lab/drill-phases.txt")).assertMatches(err.toString());
     }
 

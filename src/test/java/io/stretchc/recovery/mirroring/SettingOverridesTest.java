@@ -139,11 +139,13 @@ class SettingOverridesTest {
         operator.apply(operator.plan());
 
         assertThat(operator.sites.acceptsWrites(WEST, ORDERS)).isTrue();
-        assertThat(operator.sites.get(WEST, ORDERS).describe().parsedConfig().maxMessages()).isEqualTo(1000);
-assertThat(operator.sites.get(WEST, ORDERS).describe().stored().messages()).isGreaterThanOrEqualTo(20);
-}
+        assertThat(operator.sites.get(WEST, ORDERS).describe().parsedConfig().maxMessages())
+                .isEqualTo(1000);
+        assertThat(operator.sites.get(WEST, ORDERS).describe().stored().messages())
+                .isGreaterThanOrEqualTo(20);
+    }
 
-@Test
+    @Test
     void failbackKeepsALimitThatAnApplicationHasRaised() throws StretchcException {
         ModelOperator operator = withRaisedLimit();
         failOver(operator);

@@ -17,7 +17,6 @@ import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.StandInCondition.BannedGroupsLed;
 import io.stretchc.recovery.steps.StandInCondition.MayCampaign;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,8 +53,7 @@ final class OutrunSurvivor extends Defect {
 
     @Override
     public boolean appliesTo(Plan plan, Step step) {
-        return step.action().campaignBan().filter(List::isEmpty).isPresent()
-                && step.action().is(Trait.RETAGS_SERVER);
+        return step.action().liftsBan();
     }
 
     @Override

@@ -78,7 +78,7 @@ public final class ApprovalCheck {
         topology.streams().forEach(stream -> declaredStreams.put(StreamId.of(stream), stream));
         approved.steps()
                 .forEach(step -> approvedRisks.merge(
-                        step.action(), step.risk(), BinaryOperator.maxBy(Comparator.naturalOrder())));
+                        step.action().withoutBans(), step.risk(), BinaryOperator.maxBy(Comparator.naturalOrder())));
         approvedByStream = actionsByStream(approved.steps());
         approvedLosses = approved.losses().stream().collect(Collectors.groupingBy(LossEntry::id));
         approvedConsumers = approved.consumers().stream().collect(Collectors.groupingBy(ConsumerLoss::streamId));
@@ -103,7 +103,8 @@ public final class ApprovalCheck {
                 present,
                 loss -> loss.isLostWithMemory() ? mayEmpty(loss, stops, pending, snapshot) : covers(loss),
                 (stream, consumer) -> wasUnlisted(stream, consumer, snapshot) || mayReset(stream, consumer, snapshot)));
-        Set<Action> pendingActions = pending.stream().map(Step::action).collect(Collectors.toSet());
+        Set<Action> pendingActions =
+                pending.stream().map(step -> step.action().withoutBans()).collect(Collectors.toSet());
         for (Step step : present.steps()) {
             if (!covers(step, pendingActions, snapshot)) {
                 String kind = step.risk() == Risk.IRREVERSIBLE ? "a new irreversible step" : "a new step";
@@ -230,7 +231,10 @@ public final class ApprovalCheck {
     // Steps
 
     private boolean covers(Step step, Set<Action> pendingActions, ClusterSnapshot snapshot) {
-        Action action = step.action();
+        Action action = step.action().withoutBans();
+        if (action.liftsBan()) {
+            return true;
+        }
         if (action.completionEvidence() == Action.CompletionEvidence.OPERATOR_CONFIRMATION) {
             return approvedRisks.keySet().stream()
                     .anyMatch(other -> other.completionEvidence() == action.completionEvidence()
@@ -279,7 +283,7 @@ public final class ApprovalCheck {
 
     /** Stopping a server is irreversible because of the data at risk, which is checked separately. */
     private boolean isApproved(Step step) {
-        Risk risk = approvedRisks.get(step.action());
+        Risk risk = approvedRisks.get(step.action().withoutBans());
         return risk != null && (risk == Risk.IRREVERSIBLE || step.risk() != Risk.IRREVERSIBLE || stopsServers(step));
     }
 

@@ -9,6 +9,7 @@ import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.StepLabels;
+import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
@@ -175,7 +176,7 @@ public final class PlanDifferences {
             } else if (old == null) {
                 differences.add(
                         new Difference(Kind.NEW_STEP, id, "a new step is needed: " + StepLabels.idAndTitle(step)));
-            } else if (!old.action().equals(step.action())) {
+            } else if (!includes(old.action(), step.action())) {
                 differences.add(
                         new Difference(Kind.OTHER_ACTION, id, "step " + StepLabels.idAndTitle(old) + " has changed"));
             } else if (old.risk() != step.risk()) {
@@ -185,6 +186,7 @@ public final class PlanDifferences {
         before.keySet().stream()
                 .filter(id -> !after.containsKey(id))
                 .filter(id -> !isAlreadyDone(before.get(id), snapshot))
+                .filter(id -> !Objects.requireNonNull(before.get(id)).action().liftsBan())
                 .forEach(id -> differences.add(
                         new Difference(Kind.STEP_GONE, id, "step " + Messages.quote(id) + " is no longer needed")));
         if (differences.isEmpty()) {
@@ -214,6 +216,14 @@ public final class PlanDifferences {
         } else if (approved != null && current.risk().compareTo(approved.risk()) > 0) {
             differences.add(riskChange(approved, current));
         }
+    }
+
+    /** The groups of a ban stop being young within a minute. Banning them all the same does no harm. */
+    private static boolean includes(Action approved, Action current) {
+        return approved.withoutBans().equals(current.withoutBans())
+                && approved.campaignBan()
+                        .orElse(List.of())
+                        .containsAll(current.campaignBan().orElse(List.of()));
     }
 
     private static Difference riskChange(Step approved, Step current) {
