@@ -72,7 +72,7 @@ final class StandInFailoverIT {
             assertThat(cluster.run("plan", "sh", "-c", PLAN).waitFor())
                     .as(read(directory, "plan.log"))
                     .isZero();
-            assertThat(read(directory, "failover.yaml")).contains("no_campaign_in");
+            assertThat(read(directory, "failover.yaml")).contains("young_groups_protected");
             if (run % 20 == 19) {
                 awaitEndOfBans(cluster, directory);
             }
