@@ -112,7 +112,7 @@ public sealed interface StandInCondition extends Condition {
         @Override
         public CheckResult evaluate(ClusterSnapshot snapshot) {
             return snapshot.server(server)
-                    .filter(state -> state.live().fingerprints() != null)
+                    .filter(state -> !state.isGreetingOnly() && state.live().fingerprints() != null)
                     .map(state -> CheckResult.of(!state.live().loadedFiles().showsAnyBan()))
                     .orElseGet(() -> CheckResult.unknown(Messages.format("`%s` has not reported its tags", server)));
         }
