@@ -1,5 +1,4 @@
 package io.stretchc.recovery.steps;
-import io.stretchc.cluster.snapshot.ServerState.MetaLog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
