@@ -1,11 +1,12 @@
 # GitHub Actions workflow for stretchc. Copy it to .github/workflows, then:
 #   - Replace OWNER and VERSION with the owner and a tag or commit of the stretchc repository.
-#   - Set the path of your topology, and its password variables.
+#   - Set the paths of your topologies, and their password variables. Without a staging cluster, delete the jobs
+#     `review-staging` and `staging`, and the line `needs: staging`.
 #   - Add required reviewers to the environment `production`. They see the plan in the run summary.
-#   - Limit the environments `production` and `production-read` to the main branch, and give both the secrets below.
+#   - Limit the environments `staging`, `production` and `production-read` to the main branch, and give each the secrets below.
 #     SSH_KEY and SSH_KNOWN_HOSTS are for a `lifecycle` that uses SSH; omit them if the runner has its own.
-#   - Make `review` a required status check, so that an unacknowledged critical change cannot be merged.
-#   - Run the jobs plan, apply and drift on runners that can reach the cluster.
+#   - Make `review` and `review-staging` required status checks, so that an unacknowledged critical change cannot be merged.
+#   - Run the jobs staging, plan, apply and drift on runners that can reach the cluster.
 on:
   pull_request: { types: [opened, synchronize, reopened, edited] } # the description holds acknowledgements
   push: { branches: [main] }
@@ -31,8 +32,50 @@ jobs:
         if: always() && !github.event.repository.private
         with: { sarif_file: stretchc.sarif }
 
-  plan:
-    if: github.event_name == 'push' || github.event_name == 'workflow_dispatch'
+  review-staging:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    permissions: { contents: read, pull-requests: write }
+    steps:
+      - uses: actions/checkout@v4
+        with: { fetch-depth: 2 }
+      - uses: OWNER/stretchc/.github/actions/stretchc@VERSION
+        with: { do: review, topology: topologies/staging.yaml }
+
+  staging: # gets each merge first, without an approval
+    if: github.event_name == 'push'
+    runs-on: ubuntu-latest
+    environment: staging
+    concurrency: { group: staging, queue: max }
+    permissions: { contents: write }
+    steps:
+      - uses: actions/checkout@v4
+        with: { fetch-depth: 0 }
+      - id: plan
+        uses: OWNER/stretchc/.github/actions/stretchc@VERSION
+        with:
+          do: plan
+          topology: topologies/staging.yaml
+          ssh-key: ${{ secrets.SSH_KEY }}
+          ssh-known-hosts: ${{ secrets.SSH_KNOWN_HOSTS }}
+        env:
+          NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
+          NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}
+      - if: steps.plan.outputs.changes == 'true'
+        uses: OWNER/stretchc/.github/actions/stretchc@VERSION
+        with:
+          do: apply
+          topology: topologies/staging.yaml
+          approve: ${{ steps.plan.outputs.plan-id }}
+          ssh-key: ${{ secrets.SSH_KEY }}
+          ssh-known-hosts: ${{ secrets.SSH_KNOWN_HOSTS }}
+        env:
+          NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
+          NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}
+
+  plan: # a manual run, such as a failover, skips staging
+    needs: staging
+    if: github.event_name == 'push' && success() || github.event_name == 'workflow_dispatch' && !cancelled()
     runs-on: ubuntu-latest
     environment: production-read
     permissions: { contents: read }
@@ -58,7 +101,7 @@ jobs:
 
   apply: # re-run this job to resume after a failure or cancellation
     needs: plan
-    if: needs.plan.outputs.changes == 'true'
+    if: needs.plan.outputs.changes == 'true' && !failure() && !cancelled() # also if staging was skipped
     runs-on: ubuntu-latest
     environment: production
     concurrency: { group: production, queue: max } # without the queue, a push would cancel a waiting failover

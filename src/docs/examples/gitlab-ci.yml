@@ -1,9 +1,10 @@
-# GitLab CI pipeline for stretchc. Copy it to .gitlab-ci.yml, set TOPOLOGY, and use an image
-# with stretchc, bash, git, curl, jq and ssh. Create these CI/CD variables:
+# GitLab CI pipeline for stretchc. Copy it to .gitlab-ci.yml, set both values of TOPOLOGY, and use an image
+# with stretchc, bash, git, curl, jq and ssh. Without a staging cluster, delete the last three jobs. Create these CI/CD variables:
 #   Environment scope        Variables
 #   review                   STRETCHC_TOKEN, a project access token with the scope `api`, for the merge request comment
 #   production* (wildcard)   the password variables of the topology; protect them
 #   production* (wildcard)   SSH_KEY and SSH_KNOWN_HOSTS, as protected variables of type file, if `lifecycle` uses SSH
+#   staging                  the same as for production, with the values of the staging cluster
 # Allow job tokens to push to the repository: apply records the applied revision under refs/stretchc.
 # Turn on "Pipelines must succeed", so that an unacknowledged critical change cannot be merged.
 spec:
@@ -17,14 +18,14 @@ workflow:
   auto_cancel: { on_new_commit: none } # by default, a push cancels a failover that still waits for a runner
 
 variables:
-  TOPOLOGY: topologies/stretch.yaml
+  TOPOLOGY: topologies/prod.yaml
   GIT_DEPTH: 0
   BASE: { value: "$[[ inputs.base ]]", expand: false }
   LOST: { value: "$[[ inputs.lost ]]", expand: false }
   REASON: { value: "$[[ inputs.reason ]]", expand: false }
   APPLY_OPTIONS: { value: "$[[ inputs.options ]]", expand: false }
 
-stages: [review, plan, apply, nightly]
+stages: [review, staging, plan, apply, nightly]
 
 .applied-ref: &applied-ref applied=refs/stretchc/applied/${TOPOLOGY//[^A-Za-z0-9_]/-}
 
@@ -41,7 +42,7 @@ stages: [review, plan, apply, nightly]
   fi
 
 # Fails on destructive changes and lost fault tolerance. Acknowledge them in the description, then retry the job.
-review:
+review: &review
   stage: review
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
@@ -72,8 +73,9 @@ review:
       if [ $code != 0 ]; then exit $code; fi
     - if [ -d out ]; then stretchc compile "$TOPOLOGY" --check; fi
 
-plan:
+plan: &plan
   stage: plan
+  dependencies: [] # not the plan of staging
   rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE =~ /^(push|web)$/
   environment: { name: production-read, action: verify }
@@ -100,7 +102,7 @@ plan:
       dotenv: plan.env
 
 # A manual job: protect the environment to control who can start it. A retry resumes the plan.
-apply:
+apply: &apply
   stage: apply
   needs: [plan]
   rules:
@@ -152,3 +154,25 @@ drill:
   artifacts:
     when: always
     paths: [drill]
+
+review-staging:
+  <<: *review
+  variables: &staging-variables { TOPOLOGY: topologies/staging.yaml }
+
+# Staging gets each merge first, without an approval. A pipeline that is started by hand, such as a failover, skips it.
+plan-staging:
+  <<: *plan
+  stage: staging
+  rules: &after-a-merge
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE == "push"
+  environment: { name: staging, action: verify }
+  variables: *staging-variables
+
+apply-staging:
+  <<: *apply
+  stage: staging
+  needs: [plan-staging]
+  rules: *after-a-merge
+  environment: staging
+  resource_group: staging
+  variables: *staging-variables

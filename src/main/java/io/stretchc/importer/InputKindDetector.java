@@ -10,6 +10,7 @@ import io.stretchc.importer.deployment.InputFiles;
 import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.importer.deployment.ReleaseNaming;
 import io.stretchc.importer.deployment.TopLevelKeys;
+import io.stretchc.language.syntax.Inheritance;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.KnownVersions;
 import java.util.List;
@@ -123,6 +124,9 @@ public final class InputKindDetector {
     private static InputKind detectByReading(String name, String text, Set<String> keys) {
         if (CONFIGURATION_NAME.matcher(name).matches()) {
             return InputKind.SERVER_CONFIGURATION;
+        }
+        if (keys.contains(Inheritance.KEY)) {
+            return InputKind.TOPOLOGY;
         }
         if (keys.contains("format")) {
             return keys.contains("cluster") ? InputKind.TOPOLOGY : InputKind.UNKNOWN;

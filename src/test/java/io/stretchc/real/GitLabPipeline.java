@@ -24,6 +24,10 @@ final class GitLabPipeline extends Pipeline {
         JobShell machine = newMachine();
         checkOut(machine, run, template.at("/variables/GIT_DEPTH").asInt());
         machine.export(variables(template, run));
+        job.path("variables")
+                .properties()
+                .forEach(variable -> machine.export(
+                        Map.of(variable.getKey(), variable.getValue().asText())));
         machine.export(scopedSecrets(job, machine));
         if (job.has("needs")) {
             restorePlan(machine, run);
@@ -63,8 +67,6 @@ final class GitLabPipeline extends Pipeline {
             return Matcher.quoteReplacement(run.inputs().getOrDefault(input.group(1), defaultValue));
         }));
         variables.putAll(Map.of(
-                "TOPOLOGY",
-                TOPOLOGY,
                 "CI_COMMIT_BEFORE_SHA",
                 run.trigger() == Trigger.PUSH ? run.push().before() : "0".repeat(40),
                 "CI_MERGE_REQUEST_DIFF_BASE_SHA",
@@ -85,10 +87,11 @@ final class GitLabPipeline extends Pipeline {
         if (environment.equals("review")) {
             variables.put("STRETCHC_TOKEN", "project-token");
         }
+        boolean reachesCluster = environment.startsWith("production") || environment.equals("staging");
         for (Map.Entry<String, String> secret : secrets.entrySet()) {
-            if (secret.getKey().startsWith("NATS_") && environment.startsWith("production")) {
+            if (secret.getKey().startsWith("NATS_") && reachesCluster) {
                 variables.put(secret.getKey(), secret.getValue());
-            } else if (environment.startsWith("production")) {
+            } else if (reachesCluster) {
                 Path file = Files.writeString(machine.home().resolve(secret.getKey()), secret.getValue());
                 variables.put(secret.getKey(), file.toString());
             }

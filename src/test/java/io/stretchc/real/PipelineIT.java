@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Operates a cluster with each shipped pipeline, from the first commit to a failover. The servers run compiled files, a
@@ -96,10 +98,15 @@ final class PipelineIT {
         planAndApply();
         startWriting();
 
-        commitChange("max_bytes: 100MB", "max_bytes: 200MB");
-        planAndApply();
-        assertThat(orders().getMaxBytes()).isEqualTo(200L << 20);
-
+        String topology = Files.readString(repository.file(Pipeline.TOPOLOGY));
+        repository.write(Pipeline.TOPOLOGY, "extends: base/common.yaml\n");
+        // The second plan reads the base of the applied revision from Git, and that of the new one from the checkout.
+        for (long megabytes : List.of(150L, 200L)) {
+            repository.write("topologies/base/common.yaml", topology.replace("100MB", megabytes + "MB"));
+            repository.commit();
+            planAndApply();
+            assertThat(orders().getMaxBytes()).isEqualTo(megabytes << 20);
+        }
         aSiteFailsOver();
     }
 
@@ -117,6 +124,35 @@ final class PipelineIT {
         repository = new GitRepository(home);
         pipeline = new GitHubPipeline(home, repository);
         operateCluster("2.12.15");
+    }
+
+    /** The cluster stands for staging here. Its topology is a variation, so an edit of the base must reach it. */
+    @ParameterizedTest
+    @CsvSource({"GitHub, staging", "GitLab, plan-staging apply-staging"})
+    @Tag("long")
+    void aMergeIsDeployedToStagingWithoutAnApproval(String system, String jobs) throws Exception {
+        repository = new GitRepository(home);
+        pipeline =
+                system.equals("GitHub") ? new GitHubPipeline(home, repository) : new GitLabPipeline(home, repository);
+        startCluster("2.12.15");
+        repository.write("topologies/staging.yaml", "extends: prod.yaml\nstreams: [{ name: ORDERS, max_msgs: 7 }]\n");
+        repository.commit();
+        deployToStaging(jobs);
+
+        commitChange("max_bytes: 100MB", "max_bytes: 200MB");
+        deployToStaging(jobs);
+
+        assertThat(orders().getMaxMsgs()).isEqualTo(7);
+        assertThat(orders().getMaxBytes()).isEqualTo(200L << 20);
+    }
+
+    private void deployToStaging(String jobs) throws Exception {
+        Run run = push();
+        for (String job : jobs.split(" ", -1)) {
+            assertSucceeds(pipeline.job(job, run));
+        }
+        assertThat(repository.revision("refs/stretchc/applied/topologies-staging-yaml"))
+                .isEqualTo(run.push().after());
     }
 
     private void operateCluster(String version) throws Exception {

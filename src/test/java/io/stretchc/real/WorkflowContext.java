@@ -58,7 +58,9 @@ record WorkflowContext(Map<String, String> values) {
         if (expression.startsWith("'")) {
             return expression.substring(1, expression.length() - 1);
         }
-        return List.of("true", "always()").contains(expression) ? "true" : values.getOrDefault(expression, "");
+        return List.of("true", "always()", "success()").contains(expression)
+                ? "true"
+                : values.getOrDefault(expression, "");
     }
 
     private static Stream<String> operands(String expression, String operator) {

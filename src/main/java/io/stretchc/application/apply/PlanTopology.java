@@ -2,6 +2,7 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.PlanFile;
+import io.stretchc.application.session.TopologyFiles;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.plan.Plan;
@@ -119,7 +120,9 @@ public final class PlanTopology {
             return;
         }
         try {
-            AtomicFile.write(copy, Files.readString(file));
+            Optional<String> text =
+                    TopologyFiles.read(file.toString(), console.in()).toSingleText();
+            AtomicFile.write(copy, text.orElseThrow(() -> new IOException("cannot read " + file)));
         } catch (IOException e) {
             console.say("Warning: cannot copy the topology to " + copy
                     + ". Do not edit it until this plan is fully applied.");

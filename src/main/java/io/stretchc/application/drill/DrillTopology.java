@@ -2,10 +2,9 @@ package io.stretchc.application.drill;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.SourceText;
+import io.stretchc.application.session.TopologyFiles;
 import io.stretchc.drill.codec.TopologyDraft;
 import io.stretchc.language.syntax.SourceNode;
-import io.stretchc.language.syntax.YamlReader;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,9 +79,8 @@ final class DrillTopology {
     }
 
     private SourceNode parse() {
-        SourceText source = SourceText.read(file, console.in());
-        return Objects.requireNonNull(YamlReader.read(file, Objects.requireNonNull(source.text()))
-                        .value())
+        return Objects.requireNonNull(
+                        TopologyFiles.read(file, console.in()).merged().value())
                 .root();
     }
 }

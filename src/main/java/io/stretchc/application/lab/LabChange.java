@@ -3,7 +3,7 @@ package io.stretchc.application.lab;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.Resources;
-import io.stretchc.application.session.SourceText;
+import io.stretchc.application.session.TopologyFiles;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.binary.Origin;
 import io.stretchc.binary.ServerBinary;
@@ -94,7 +94,9 @@ public record LabChange(Console console, LabState lab) {
     }
 
     private static @Nullable String readAgain(Console console, String file) {
-        return file.equals("-") ? null : SourceText.read(file, console.in()).text();
+        return file.equals("-")
+                ? null
+                : TopologyFiles.read(file, console.in()).toSingleText().orElse(null);
     }
 
     private Lab open() throws LocalServerException {

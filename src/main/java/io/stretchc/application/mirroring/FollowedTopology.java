@@ -7,8 +7,8 @@ import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.platform.text.Messages;
+import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The topology file of a command that keeps running. While the file is unusable, its last usable content stays in force. */
 public final class FollowedTopology {
@@ -16,7 +16,7 @@ public final class FollowedTopology {
     private MirroredFile current;
 
     /** What was read last, so that an unchanged file is neither validated nor reported again. */
-    private @Nullable SourceText lastRead;
+    private List<SourceText> lastRead = List.of();
 
     private boolean isUnusable;
 
@@ -32,11 +32,14 @@ public final class FollowedTopology {
     /** Reads the file again, and returns a sentence if it has changed. */
     public Optional<String> refresh() {
         String name = current.name();
-        if (SourceText.read(name, console.in()).equals(lastRead)) {
+        if (!lastRead.isEmpty()
+                && lastRead.stream()
+                        .allMatch(text ->
+                                SourceText.read(text.name(), console.in()).equals(text))) {
             return Optional.empty();
         }
         TopologyLoader.Loaded loaded = TopologyLoader.load(console, name, null);
-        lastRead = loaded.source();
+        lastRead = loaded.texts();
         MirroredTopology topology = loaded.checked().mirrored().orElse(null);
         if (topology == null) {
             isUnusable = true;

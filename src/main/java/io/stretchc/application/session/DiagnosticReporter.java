@@ -37,9 +37,10 @@ public record DiagnosticReporter(boolean strict, Path outputDirectory) {
 
     public static DiagnosticView view(List<TopologyLoader.Loaded> files) {
         var diagnostics = new ArrayList<Diagnostic>();
+        var shown = new TreeSet<Diagnostic>(); // Environments share the findings of their base.
         int accepted = 0;
         for (TopologyLoader.Loaded file : files) {
-            diagnostics.addAll(file.checked().diagnostics());
+            file.checked().diagnostics().stream().filter(shown::add).forEach(diagnostics::add);
             accepted += file.checked().accepted().size();
         }
         return new DiagnosticView(diagnostics, accepted, files.size());
@@ -105,9 +106,11 @@ public record DiagnosticReporter(boolean strict, Path outputDirectory) {
     private static Map<String, List<String>> sourceLinesByFile(List<TopologyLoader.Loaded> files) {
         var lines = new TreeMap<String, List<String>>();
         for (TopologyLoader.Loaded file : files) {
-            String text = file.source().text();
-            if (text != null && !file.checked().diagnostics().isEmpty()) {
-                lines.put(file.source().name(), text.lines().toList());
+            for (SourceText source : file.texts()) {
+                String text = source.text();
+                if (text != null && !file.checked().diagnostics().isEmpty()) {
+                    lines.put(source.name(), text.lines().toList());
+                }
             }
         }
         return lines;

@@ -1,13 +1,15 @@
 package io.stretchc.application.session;
 
+import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The commits that changed a file named {@code git:REV:path}, along the first parents of that revision.
+ * The commits that changed a topology named {@code git:REV:path} or its bases, along the first parents of that revision.
  *
  * @param versions newest first
  */
@@ -29,19 +31,14 @@ public record GitHistory(List<Version> versions) {
         }
         String[] parts = name.split(":", 3);
         String path = parts[2];
-        boolean isRelative = path.startsWith("./") || path.startsWith("../");
-        String pathspec = (isRelative ? ":(literal)" : ":(top,literal)") + path;
+        List<String> pathspecs = TopologyFiles.read(name, InputStream.nullInputStream()).texts().stream()
+                .map(text -> toPathspec(GitFile.toWorkingTreePath(text.name())))
+                .toList();
         List<String> command = List.of(
-                "log",
-                "--first-parent",
-                "--no-show-signature",
-                "-n" + MAX_COMMITS,
-                "--format=%h %ct",
-                parts[1],
-                "--",
-                pathspec);
+                "log", "--first-parent", "--no-show-signature", "-n" + MAX_COMMITS, "--format=%h %ct", parts[1], "--");
         try {
-            return new GitHistory(new String(GitFile.runGit(command, MAX_OUTPUT_BYTES), StandardCharsets.UTF_8)
+            return new GitHistory(new String(
+                            GitFile.runGit(Lists.concat(command, pathspecs), MAX_OUTPUT_BYTES), StandardCharsets.UTF_8)
                     .lines()
                     .map(line -> line.split(" ", 2))
                     .map(commit -> new Version(
@@ -50,6 +47,11 @@ public record GitHistory(List<Version> versions) {
         } catch (IOException e) {
             return new GitHistory(List.of());
         }
+    }
+
+    private static String toPathspec(String path) {
+        boolean isRelative = path.startsWith("./") || path.startsWith("../");
+        return (isRelative ? ":(literal)" : ":(top,literal)") + path;
     }
 
     /** The name of the version that was current at this time, if later commits have changed the file since. */

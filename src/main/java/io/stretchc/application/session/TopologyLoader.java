@@ -12,8 +12,10 @@ import io.stretchc.importer.InputKindDetector;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Span;
+import io.stretchc.language.syntax.Inheritance;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.Lists;
 import java.io.File;
 import java.util.List;
 import java.util.Objects;
@@ -28,8 +30,16 @@ public final class TopologyLoader {
 
     private TopologyLoader() {}
 
-    /** A file with its topology and findings. */
-    public record Loaded(SourceText source, CheckedTopology checked) {}
+    /** A file and the bases that it extends, with their topology and findings. */
+    public record Loaded(SourceText source, List<SourceText> bases, CheckedTopology checked) {
+        public Loaded(SourceText source, CheckedTopology checked) {
+            this(source, List.of(), checked);
+        }
+
+        public List<SourceText> texts() {
+            return Lists.concat(List.of(source), bases);
+        }
+    }
 
     /**
      * Reads a topology. If it has errors, prints them and ends the command.
@@ -59,12 +69,13 @@ public final class TopologyLoader {
      */
     public static Loaded load(Console console, String file, @Nullable ServerVersion version) {
         LOG.debug("Reading topology {} for {}", file, version == null ? "its declared version" : "version " + version);
-        SourceText source = SourceText.read(file, console.in());
+        TopologyFiles files = TopologyFiles.read(file, console.in());
+        SourceText source = files.named();
         String text = source.text();
         if (text == null) {
             return new Loaded(source, CheckedTopology.unread(source.diagnostics()));
         }
-        CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, source.name(), text, version);
+        CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, files.merged(), version);
         checked.mirrored()
                 .ifPresent(mirrored -> Objects.requireNonNull(checked.topology())
                         .clusters()
@@ -72,17 +83,18 @@ public final class TopologyLoader {
                                 console.deriveVariables(LinkVariables.derive(cluster, console.environment()))));
         Optional.ofNullable(checked.topology())
                 .ifPresent(topology -> console.ignoreVariables(PeerUrls.findAmbiguousVariables(topology.backbone())));
-        InputKind kind = checked.failed() ? InputKindDetector.detect(file, text) : InputKind.TOPOLOGY;
+        InputKind kind =
+                checked.failed() && files.bases().isEmpty() ? InputKindDetector.detect(file, text) : InputKind.TOPOLOGY;
         return kind.contradicts(InputKind.TOPOLOGY)
                 ? ofOtherKind(file, kind)
-                : new Loaded(source, applyView(checked, console.view(), file));
+                : new Loaded(source, files.bases(), applyView(checked, console.view(), file));
     }
 
     /** Reads a topology with mirrored clusters as a whole. Returns empty for any other, and if a site is selected. */
     public static Optional<MirroredFile> findMirrored(Console console, String file) {
         boolean canBeReadAgain = GitFile.isRevisionName(file) || new File(file).isFile();
         String text = canBeReadAgain ? SourceText.read(file, console.in()).text() : null;
-        if (text == null || !text.contains("mirroring")) {
+        if (text == null || !(text.contains("mirroring") || text.contains(Inheritance.KEY))) {
             return Optional.empty(); // This spares most topologies a second validation.
         }
         CheckedTopology checked = load(console, file, null).checked();

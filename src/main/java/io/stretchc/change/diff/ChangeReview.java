@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The critical findings of a change between two topology files, and whether they are acknowledged.
@@ -27,10 +28,18 @@ public record ChangeReview(List<Finding> findings, List<String> acknowledgedIds,
      *
      * @param lines the lines of the new topology file that are its likely cause; at least one
      */
-    public record Finding(CriticalWarning warning, String id, List<Integer> lines) {}
+    public record Finding(CriticalWarning warning, String id, List<Line> lines) {}
 
-    /** Identifies and locates the critical findings of a diff between two valid topologies. */
-    public static ChangeReview of(TopologyDiff diff, CheckedTopology before, CheckedTopology after) {
+    /** A line of the new topology file, or of one of its bases. */
+    public record Line(String file, int number, boolean isInherited) {}
+
+    /**
+     * Identifies and locates the critical findings of a diff between two valid topologies.
+     *
+     * @param toPath gives the path that a reviewer knows for the name under which a file was read
+     */
+    public static ChangeReview of(
+            TopologyDiff diff, CheckedTopology before, CheckedTopology after, UnaryOperator<String> toPath) {
         var edits = new EditedLines(
                 Objects.requireNonNull(before.document()),
                 Objects.requireNonNull(after.document()),
@@ -41,7 +50,9 @@ public record ChangeReview(List<Finding> findings, List<String> acknowledgedIds,
             if (warning instanceof CriticalWarning critical) {
                 String hash = Sha256.hex(baseline + "\n" + critical.facts());
                 findings.add(new Finding(
-                        critical, critical.idPrefix() + "-" + hash.substring(0, ID_DIGITS), edits.linesOf(critical)));
+                        critical,
+                        critical.idPrefix() + "-" + hash.substring(0, ID_DIGITS),
+                        edits.linesOf(critical, toPath)));
             }
         }
         return new ChangeReview(findings, List.of(), /* isEnforced= */ false);

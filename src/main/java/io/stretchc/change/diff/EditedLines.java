@@ -1,12 +1,14 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.syntax.EntryName;
 import io.stretchc.language.syntax.SourceDocument;
 import io.stretchc.language.syntax.SourceNode;
 import io.stretchc.language.syntax.SourceNode.Mapping;
 import io.stretchc.language.syntax.SourceNode.Scalar;
 import io.stretchc.language.syntax.SourceNode.Sequence;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +28,7 @@ final class EditedLines {
     private static final Path STREAMS = Path.ROOT.child("streams");
 
     /** The keys that identify an item of a list, so that it is recognized at another position. */
-    private static final List<String> IDENTITY_KEYS = List.of("name", "account", "kv", "object", "for", "user", "nkey");
+    private static final List<String> IDENTITY_KEYS = Lists.concat(EntryName.KEYS, List.of("account"));
 
     private final SourceDocument document;
     private final Map<String, Path> declarationByStream = new HashMap<>();
@@ -45,14 +48,16 @@ final class EditedLines {
     }
 
     /** Returns the lines of the new file, in ascending order. There is at least one. */
-    List<Integer> linesOf(CriticalWarning cause) {
+    List<ChangeReview.Line> linesOf(CriticalWarning cause, UnaryOperator<String> toPath) {
         Set<String> keys = cause.causingKeys();
         Stream<Path> causes = cause.streams().isEmpty()
                 ? Stream.of(findCause(edits, keys).orElse(Path.ROOT))
                 : cause.streams().stream().map(stream -> findCauseForStream(stream, keys));
-        return causes.map(path -> document.span(path.key()).line())
-                .distinct()
+        return causes.map(path -> document.span(path.key()))
                 .sorted()
+                .map(span -> new ChangeReview.Line(
+                        toPath.apply(span.fileOr(document.file())), span.line(), span.base() != null))
+                .distinct()
                 .toList();
     }
 

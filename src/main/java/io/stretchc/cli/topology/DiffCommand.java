@@ -130,7 +130,7 @@ public final class DiffCommand extends AbstractCommand {
                     case text -> TextDiff.render(diff, review, DiffBaseline.OTHER_TOPOLOGY, console.screen());
                     case markdown -> MarkdownDiff.render(diff, review, DiffBaseline.OTHER_TOPOLOGY, file);
                     case json -> JsonDiff.render(diff, review);
-                    case github -> GithubDiff.render(review, file);
+                    case github -> GithubDiff.render(review);
                 });
         if (!review.blockingFindings().isEmpty()) {
             return console.fail(ExitCode.REFUSED, TextDiff.describeFailedReview(review));
@@ -235,7 +235,7 @@ public final class DiffCommand extends AbstractCommand {
                         .of(resolved(before), resolved(after), findSiteSnapshots(console, before))
                 : comparison.of(resolved(before), resolved(after), snapshot);
         TopologyDiff diff = changes.with(after.diagnostics(), before.diagnostics());
-        return new Result(diff, ChangeReview.of(diff, before, after));
+        return new Result(diff, ChangeReview.of(diff, before, after, GitFile::toWorkingTreePath));
     }
 
     private SiteSnapshots findSiteSnapshots(Console console, CheckedTopology before) {

@@ -11,6 +11,7 @@ import io.stretchc.language.schema.ExtensionKeys;
 import io.stretchc.language.schema.SchemaCheck;
 import io.stretchc.language.schema.TopologyLimits;
 import io.stretchc.language.schema.TopologySchema;
+import io.stretchc.language.syntax.Inheritance;
 import io.stretchc.language.syntax.SourceDocument;
 import io.stretchc.language.syntax.YamlReader;
 import io.stretchc.language.topology.ServerVersion;
@@ -46,11 +47,20 @@ public record CheckedTopology(
      */
     public static CheckedTopology of(
             Supplier<TopologySchema> schema, String file, String text, @Nullable ServerVersion version) {
-        Result<SourceDocument> parsed = YamlReader.read(file, text);
+        return of(schema, YamlReader.read(file, text), version);
+    }
+
+    /** Resolves and checks a topology that is parsed, and merged with its bases. */
+    public static CheckedTopology of(
+            Supplier<TopologySchema> schema, Result<SourceDocument> parsed, @Nullable ServerVersion version) {
         SourceDocument written = parsed.value();
         if (written == null) {
             return unread(parsed.diagnostics());
         }
+        if (written.has(Inheritance.KEY)) {
+            throw new IllegalArgumentException(written.file() + " is not merged with its base");
+        }
+
         TopologySchema topologySchema = schema.get();
         SourceDocument document = new ExtensionKeys(topologySchema).removeFrom(written);
         Topology declared = TopologyReader.read(document.root(), version);

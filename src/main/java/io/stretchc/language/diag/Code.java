@@ -17,6 +17,7 @@ public enum Code {
     YM105(ERROR, "Unsupported YAML tag"),
     YM106(ERROR, "File is too large"),
     YM107(ERROR, "Topology exceeds a limit"),
+    YM108(ERROR, "Base topology cannot be used"),
     FS101(ERROR, "Cannot read or write a file"),
     FS102(ERROR, "Output directory belongs to another topology"),
     FS103(WARNING, "Obsolete file has manual edits"),

@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.diag.Span;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,11 +47,15 @@ public final class Diagnostics {
     @FormatMethod
     public void add(Code code, Path at, @Nullable Link link, @FormatString String text, @Nullable Object... values) {
         if (!isAlreadyReported.test(at)) {
-            List<Diagnostic.Related> related = link == null
-                    ? List.of()
-                    : List.of(new Diagnostic.Related(document.file(), document.span(link.at()), link.message()));
-            diagnostics.add(Diagnostic.of(code, document.file(), document.span(at), related, text, values));
+            List<Diagnostic.Related> related = link == null ? List.of() : List.of(toRelated(link));
+            Span span = document.span(at);
+            diagnostics.add(Diagnostic.of(code, span.fileOr(document.file()), span, related, text, values));
         }
+    }
+
+    private Diagnostic.Related toRelated(Link link) {
+        Span span = document.span(link.at());
+        return new Diagnostic.Related(span.fileOr(document.file()), span, link.message());
     }
 
     public void add(Diagnostic diagnostic) {

@@ -176,7 +176,7 @@ public final class YamlReader {
     }
 
     /** Keeps every unquoted scalar a string, so that {@link ScalarKind} alone decides its type. */
-    private static final class StringOnlyResolver extends Resolver {
+    static final class StringOnlyResolver extends Resolver {
         @Override
         protected void addImplicitResolvers() {
             // No implicit types: YAML 1.1 would turn `no` into false and `22:30` into 1350.

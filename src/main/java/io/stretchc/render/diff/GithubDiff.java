@@ -11,7 +11,7 @@ public final class GithubDiff {
     private GithubDiff() {}
 
     /** An acknowledged finding is still annotated, but as a warning. */
-    public static String render(ChangeReview review, String topologyFile) {
+    public static String render(ChangeReview review) {
         var text = new TextLines();
         for (ChangeReview.Finding finding : review.findings()) {
             boolean isAcknowledged = review.isAcknowledged(finding);
@@ -22,8 +22,8 @@ public final class GithubDiff {
             }
             Severity severity = isAcknowledged ? Severity.WARNING : Severity.ERROR;
             String title = isAcknowledged ? "Critical change (acknowledged)" : "Critical change";
-            for (int line : finding.lines()) {
-                text.add(new GithubAnnotation(severity, topologyFile, "line=" + line, title, message).render());
+            for (ChangeReview.Line line : finding.lines()) {
+                text.add(new GithubAnnotation(severity, line.file(), "line=" + line.number(), title, message).render());
             }
         }
         return text.toString();

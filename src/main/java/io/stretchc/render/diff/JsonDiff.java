@@ -48,7 +48,8 @@ public final class JsonDiff {
             @JsonProperty("text") String text,
             @JsonProperty("id") Optional<String> id,
             @JsonProperty("acknowledged") Optional<Boolean> acknowledged,
-            @JsonProperty("lines") Optional<List<Integer>> lines) {}
+            @JsonProperty("lines") Optional<List<Integer>> lines,
+            @JsonProperty("files") Optional<List<String>> files) {}
 
     private record ServerJson(
             @JsonProperty("name") ServerName name,
@@ -132,7 +133,12 @@ public final class JsonDiff {
                 warning.text(),
                 finding.map(ChangeReview.Finding::id),
                 finding.map(review::isAcknowledged),
-                finding.map(ChangeReview.Finding::lines));
+                finding.map(found ->
+                        found.lines().stream().map(ChangeReview.Line::number).toList()),
+                finding.filter(found -> found.lines().stream().anyMatch(ChangeReview.Line::isInherited))
+                        .map(found -> found.lines().stream()
+                                .map(ChangeReview.Line::file)
+                                .toList()));
     }
 
     private static String toWireName(Severity severity) {

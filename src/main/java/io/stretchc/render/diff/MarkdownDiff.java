@@ -105,8 +105,10 @@ public final class MarkdownDiff {
     private String renderCriticalFinding(CriticalWarning warning) {
         String label = isAcknowledged(warning) ? "Critical, acknowledged" : "Critical";
         String source = review.find(warning)
-                .map(finding -> ">\n> " + Markdown.escapeName(file) + ", line "
-                        + finding.lines().get(0) + " · `" + finding.id() + "`\n")
+                .map(finding -> ">\n> "
+                        + Markdown.escapeName(
+                                Messages.escapeControls(finding.lines().get(0).file())) + ", line "
+                        + finding.lines().get(0).number() + " · `" + finding.id() + "`\n")
                 .orElse("");
         return "\n> [!CAUTION]\n> **" + label + ": " + Markdown.escapeSentence(warning.impact()) + "**\n>\n> "
                 + Markdown.escapeSentence(warning.detail()) + "\n" + source;

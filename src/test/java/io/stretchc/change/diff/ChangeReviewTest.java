@@ -9,6 +9,7 @@ import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.language.schema.TopologySchema;
 import io.stretchc.language.topology.SiteName;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,7 @@ class ChangeReviewTest {
 
         assertThat(review(LIMITED, after).findings()).singleElement().satisfies(finding -> {
             assertThat(finding.id()).matches(idPrefix + "-[0-9a-f]{10}");
-            assertThat(finding.lines()).containsExactly(lineOf(after, to));
+            assertThat(finding.lines()).extracting(ChangeReview.Line::number).containsExactly(lineOf(after, to));
         });
     }
 
@@ -61,7 +62,9 @@ class ChangeReviewTest {
 
         assertThat(review(encrypted, after).findings()).singleElement().satisfies(finding -> {
             assertThat(finding.warning()).isInstanceOf(DataLoss.EncryptionKeyLost.class);
-            assertThat(finding.lines()).containsExactly(lineOf(after, "env: B }"));
+            assertThat(finding.lines())
+                    .extracting(ChangeReview.Line::number)
+                    .containsExactly(lineOf(after, "env: B }"));
         });
     }
 
@@ -103,7 +106,9 @@ class ChangeReviewTest {
         assertThat(review(before, STRETCH).findings()).singleElement().satisfies(finding -> {
             assertThat(((ReducedTolerance.MetaToleranceLost) finding.warning()).losses())
                     .contains(loss);
-            assertThat(finding.lines()).containsExactly(lineOf(STRETCH, "servers:"));
+            assertThat(finding.lines())
+                    .extracting(ChangeReview.Line::number)
+                    .containsExactly(lineOf(STRETCH, "servers:"));
         });
     }
 
@@ -126,7 +131,7 @@ class ChangeReviewTest {
         assertThat(review(STRETCH, after).findings()).singleElement().satisfies(finding -> {
             assertThat(((ReducedTolerance.RecoveryLost) finding.warning()).site())
                     .isEqualTo(new SiteName("us"));
-            assertThat(finding.lines()).containsExactly(lineOf(after, "us_7"));
+            assertThat(finding.lines()).extracting(ChangeReview.Line::number).containsExactly(lineOf(after, "us_7"));
         });
     }
 
@@ -178,7 +183,7 @@ class ChangeReviewTest {
     }
 
     private static ChangeReview review(String before, String after) {
-        return ChangeReview.of(Diffs.of(before, after, null), check(before), check(after));
+        return ChangeReview.of(Diffs.of(before, after, null), check(before), check(after), UnaryOperator.identity());
     }
 
     private static CheckedTopology check(String text) {

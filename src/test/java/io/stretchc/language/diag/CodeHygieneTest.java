@@ -33,7 +33,7 @@ class CodeHygieneTest {
 
     /** Codes about files or their sizes rather than their contents: their examples are commands. */
     private static final Set<Code> FILE_CODES =
-            EnumSet.of(Code.FS101, Code.FS102, Code.FS103, Code.FS104, Code.FS105, Code.YM106, Code.TP119);
+            EnumSet.of(Code.FS101, Code.FS102, Code.FS103, Code.FS104, Code.FS105, Code.YM106, Code.YM108, Code.TP119);
 
     @Test
     void everyCodeHasAPageAndEveryPageACode() throws IOException {
