@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -74,7 +75,10 @@ public final class Topologies {
             """;
 
     /** Shared, because loading the schema takes longer than most checks. */
-    private static final TopologySchema SCHEMA = TopologySchema.of(resource("schema/topology.schema.json"));
+    /** The schema of a complete topology, from which that for editors is generated. */
+    public static final Path KEYS_FILE = Path.of("src/main/resources/io/stretchc/language/topology-keys.json");
+
+    private static final TopologySchema SCHEMA = TopologySchema.of(resource("language/topology-keys.json"));
 
     private static final Templates TEMPLATES = new Templates(name -> resource("compiler/compile/" + name + ".j2"));
 

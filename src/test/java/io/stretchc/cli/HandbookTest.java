@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.Topologies;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
@@ -90,7 +91,7 @@ class HandbookTest {
 
     @Test
     void theTopologyReferenceMatchesTheSchema() throws IOException {
-        JsonNode schema = new ObjectMapper().readTree(Files.readString(Path.of("schema/topology.schema.json")));
+        JsonNode schema = new ObjectMapper().readTree(Files.readString(Topologies.KEYS_FILE));
         var page = new StringBuilder("# Topology reference\n\n" + GENERATED_NOTICE + "\n## Top-level keys\n\n");
         JsonNode shared = schema.at("/definitions/settings/properties");
         appendKeyTable(schema, schema, page);

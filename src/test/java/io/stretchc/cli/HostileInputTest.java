@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.stretchc.Topologies;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -256,7 +256,6 @@ class HostileInputTest {
     }
 
     private static JsonNode schema() throws IOException {
-        return new ObjectMapper()
-                .readTree(Path.of("schema/topology.schema.json").toFile());
+        return new ObjectMapper().readTree(Topologies.KEYS_FILE.toFile());
     }
 }

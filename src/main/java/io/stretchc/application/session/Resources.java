@@ -11,9 +11,10 @@ public final class Resources {
     private Resources() {}
 
     public static TopologySchema topologySchema() {
-        return TopologySchema.of(schemaText());
+        return TopologySchema.of(PackagedText.read("language/topology-keys.json"));
     }
 
+    /** Returns the schema for editors, which also accepts a topology that takes values from a base. */
     public static String schemaText() {
         return PackagedText.read("schema/topology.schema.json");
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The published JSON Schema (draft-07) of topology files, compiled for validation. */
+/** The JSON Schema (draft-07) of a complete topology, compiled for validation. */
 public final class TopologySchema {
     private static final int MAX_MATCHED_LENGTH = 512;
 

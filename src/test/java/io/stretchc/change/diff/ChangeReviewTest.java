@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ChangeReviewTest {
-    private static final TopologySchema SCHEMA = TopologySchema.of(Topologies.resource("schema/topology.schema.json"));
+    private static final TopologySchema SCHEMA = Topologies.schema();
     private static final String FOO = "replicas: 3, placement: ha1";
     private static final String LIMITED = STRETCH.replace(FOO, FOO + ", max_age: 30d");
     private static final String LOWERED = LIMITED.replace("30d", "30s");

@@ -2,6 +2,7 @@ package io.stretchc.language.diag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.Topologies;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.compiler.check.RuleSet;
 import io.stretchc.compiler.resolve.Resolver;
@@ -117,7 +118,7 @@ class CodeHygieneTest {
         SourceDocument document = read.value();
         if (document != null) {
             all.addAll(TopologyLimits.check(document, TopologyReader.read(document.root(), null)));
-            var schema = new SchemaCheck(TopologySchema.of(Files.readString(Path.of("schema/topology.schema.json"))));
+            var schema = new SchemaCheck(TopologySchema.of(Files.readString(Topologies.KEYS_FILE)));
             SchemaCheck.Verdict form = schema.check(document);
             all.addAll(form.diagnostics());
             all.addAll(RuleSet.check(
