@@ -50,7 +50,7 @@ final class FailoverCluster implements TwoSites {
     private static final String TOPOLOGY = """
             format: 1
             cluster: { name: BENCH, server_version: %s, unique_tag: "unique:" }
-            defaults: { listen: 127.0.0.1, host: 127.0.0.1, store_dir: "./{server}" }
+            defaults: { listen: 127.0.0.1, host: 127.0.0.1, store_dir: "./{server}", extra: { %s } }
             lifecycle: { kind: process }
             sites:
               - name: emea
@@ -89,6 +89,7 @@ final class FailoverCluster implements TwoSites {
     private final List<Process> lostSite = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
     private List<String> metaLeaders = LOST;
+    private String extraSettings = "";
 
     FailoverCluster(Path directory, Path launcher, int firstPort, int streamCount) {
         this(
@@ -119,6 +120,11 @@ final class FailoverCluster implements TwoSites {
     /** Makes the meta leader a server that survives, and that has no replica of a stream. */
     void keepMetaLeader() {
         metaLeaders = SURVIVORS.subList(1, SURVIVORS.size());
+    }
+
+    /** Keeps the servers from writing a Raft snapshot of the meta group, so that the last groups stay young. */
+    void postponeMetaSnapshots() {
+        extraSettings = "jetstream: { meta_compact: 100000 }";
     }
 
     /** Sends a signal to the server that has the surviving replicas. */
@@ -233,7 +239,7 @@ final class FailoverCluster implements TwoSites {
     }
 
     private void compile() throws IOException, InterruptedException {
-        String topology = TOPOLOGY.formatted(version, declareStandbys());
+        String topology = TOPOLOGY.formatted(version, extraSettings, declareStandbys());
         for (int port = firstPort; port < firstPort + MAX_SERVERS; port++) {
             topology = topology.replaceFirst(
                     "PORTS", "{ client: " + port + ", cluster: " + (port + ROUTE_PORT_OFFSET) + " }");

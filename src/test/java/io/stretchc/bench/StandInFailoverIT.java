@@ -61,6 +61,10 @@ final class StandInFailoverIT {
             if (run % 4 >= 2) {
                 cluster.keepMetaLeader();
             }
+            boolean staysYoung = run % 5 == 0;
+            if (staysYoung) {
+                cluster.postponeMetaSnapshots();
+            }
             assertThat(cluster.start()).as("the cluster has formed").isTrue();
             cluster.createStreams();
             Connection application = cluster.connectToBystander("app");
@@ -73,6 +77,9 @@ final class StandInFailoverIT {
                     .as(read(directory, "plan.log"))
                     .isZero();
             assertThat(read(directory, "failover.yaml")).contains("young_groups_protected");
+            if (staysYoung) {
+                assertThat(read(directory, "failover.yaml")).contains("no_campaign_in");
+            }
             if (run % 20 == 19) {
                 awaitEndOfBans(cluster, directory);
             }

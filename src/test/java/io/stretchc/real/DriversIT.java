@@ -65,10 +65,36 @@ final class DriversIT {
         assertThat(home.resolve("copy-of-emea_1/jetstream")).isDirectory();
     }
 
+    /** Without {@code reload}, a ban could not be lifted, so the plan would wait for a Raft snapshot that never comes. */
+    @Test
+    void theCommandDriverBansStandInsFromAYoungGroup(@TempDir Path home) throws Exception {
+        Path start = writeScript(home.resolve("start"), START_SCRIPT.formatted(Binaries.of("2.12.15")));
+        Path stop = writeScript(home.resolve("stop"), STOP_SCRIPT);
+        Path topology = writeTopology(home, "2.12.15", """
+  kind: command
+  start: ["%s", "{config}"]
+  stop: ["%s", "{config}"]
+  reload: [test, -f, "{config}"]
+  copy: [cp, -a, "{store}", "%s/copy-of-{server}"]
+  set_aside: [test, "!", -e, "{store}"]
+""".formatted(start, stop, home));
+        Files.writeString(
+                topology,
+                Files.readString(topology)
+                        .replace("\ndefaults:\n", "\ndefaults:\n  extra: { jetstream: { meta_compact: 100000 } }\n"));
+
+        assertThat(recover(home, "2.12.15", topology, SERVERS)).hasSize(3);
+        assertThat(home.resolve("plan.yaml.journal.jsonl")).content().contains("lift-ban-us_1");
+    }
+
     /** Recovers from the loss of {@code us}, and returns the configuration files of the standbys that still run. */
     private static SortedSet<String> recover(Path home, String version, String lifecycle, List<String> members)
             throws Exception {
-        Path topology = writeTopology(home, version, lifecycle);
+        return recover(home, version, writeTopology(home, version, lifecycle), members);
+    }
+
+    private static SortedSet<String> recover(Path home, String version, Path topology, List<String> members)
+            throws Exception {
         Path out = home.resolve("out");
         var environment = new TreeMap<>(System.getenv());
         environment.put("STRETCH_LAB_PASSWORD", "stretch");

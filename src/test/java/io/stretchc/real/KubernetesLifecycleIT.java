@@ -34,10 +34,11 @@ final class KubernetesLifecycleIT extends OnKubernetes {
     @Test
     void clusterSurvivesChangesAndASiteLossWithStandIns() throws Exception {
         boot("2.12.15");
+        operator.postponeMetaSnapshots();
         deploy();
         HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
         loseEast();
-        failOver(Technique.STAND_INS);
+        assertThat(failOver(Technique.STAND_INS).err()).contains("so that it may campaign");
         restartAllSurvivors();
         changeWhileFailedOver();
         syncEastAndExpectItFenced();

@@ -65,6 +65,11 @@ abstract class Operator {
         Files.writeString(file(TOPOLOGY), text.replace(before, after));
     }
 
+    /** Keeps the servers from writing a Raft snapshot of the meta group, so that stand-ins always start with a ban. */
+    void postponeMetaSnapshots() throws IOException {
+        edit("\ndefaults:\n", "\ndefaults:\n  extra: { jetstream: { meta_compact: 100000 } }\n");
+    }
+
     CommandRun run(String... arguments) {
         return runProgram(java(Main.class, List.of(arguments)));
     }

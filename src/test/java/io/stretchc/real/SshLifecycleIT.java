@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
@@ -45,11 +46,15 @@ final class SshLifecycleIT extends OnSystemdHosts {
     /** {@link SshAdoptionIT} has a reload and an upgrade. */
     @Test
     void clusterSurvivesANewServerAHarmfulChangeAndOutages() throws Exception {
-        deploy("2.12.15");
+        prepare("2.12.15");
+        operator.postponeMetaSnapshots();
+        deploy();
         addAServer();
         HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
         assertVerified();
-        surviveOutages(Technique.STAND_INS);
+        assertThat(failOver(Technique.STAND_INS).steps())
+                .anyMatch(step -> step.action().liftsBan());
+        surviveTheReturn();
     }
 
     @Test
@@ -72,25 +77,29 @@ final class SshLifecycleIT extends OnSystemdHosts {
 
     private void runLifecycle(String firstVersion, String version, Technique technique, String... restoreOptions)
             throws Exception {
-        deploy(firstVersion);
+        prepare(firstVersion);
+        deploy();
         changeALimit();
         addAServer();
         rollBackAConfigurationThatCannotStart();
         HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
         upgrade(firstVersion, version);
-        surviveOutages(technique, restoreOptions);
+        failOver(technique);
+        surviveTheReturn(restoreOptions);
     }
 
-    private void deploy(String version) throws Exception {
+    private void prepare(String version) throws Exception {
         hosts = bootHosts(ALL.size());
         operator = createOperator(hosts, PARIS.size(), version);
+    }
+
+    private void deploy() throws Exception {
         assertThat(operator.planAndApply().scenario().isFirstDeployment()).isTrue();
         writer = new OrdersWriter(operator, ALL, hosts::onOperatorMachine);
         writer.awaitWrites();
     }
 
-    private void surviveOutages(Technique technique, String... restoreOptions) throws Exception {
-        failOver(technique);
+    private void surviveTheReturn(String... restoreOptions) throws Exception {
         bootLostSiteBehindAPartition();
         restoreOnOldDisks(restoreOptions);
         restartAfterAPowerFailure();
@@ -149,11 +158,13 @@ final class SshLifecycleIT extends OnSystemdHosts {
         assertVerified();
     }
 
-    private void failOver(Technique technique) throws IOException {
+    @CanIgnoreReturnValue
+    private Plan failOver(Technique technique) throws IOException {
         List<String> heldBySurvivor = writer.awaitReplicationTo("madrid_1");
         hosts.cutPower(PARIS);
 
-        assertThat(operator.plan("--lost", "paris").strategy().technique()).isEqualTo(technique);
+        Plan plan = operator.plan("--lost", "paris");
+        assertThat(plan.strategy().technique()).isEqualTo(technique);
         writer.allowLossExceptOf(heldBySurvivor);
         operator.apply("--attest-lost", "paris", "--reason", "the test cut the power");
 
@@ -164,6 +175,7 @@ final class SshLifecycleIT extends OnSystemdHosts {
         assertThat(hosts.run("h4", "ls /var/lib/nats/madrid_1"))
                 .contains("jetstream")
                 .doesNotContain("copy.");
+        return plan;
     }
 
     private void bootLostSiteBehindAPartition() throws IOException {

@@ -128,8 +128,8 @@ final class QuorumRules implements Rule {
                         Code.QM108,
                         Path.ROOT.child("cluster").child("server_version"),
                         """
-                        A failover on nats-server %s can time out: its stand-ins wait for a Raft snapshot of the meta
-                        group, which `%s` delays on %s.
+                        A failover on nats-server %s can time out: its stand-ins may have to wait for a Raft snapshot
+                        of the meta group, which `%s` delays on %s.
 
                         Remove `%s` from `extra.jetstream`.""",
                         version,

@@ -52,6 +52,7 @@ public final class ClusterFixture {
     private final List<String> offline = new ArrayList<>();
     private final List<AccountState> accounts = new ArrayList<>();
     private String cluster = "STRETCH";
+    private boolean isMetaLogSaved = true;
     private int size = 6;
     private boolean rescue;
     private final List<String> partitioned = new ArrayList<>();
@@ -264,6 +265,12 @@ public final class ClusterFixture {
         return this;
     }
 
+    /** The meta log has entries that no Raft snapshot has. */
+    public ClusterFixture withUnsavedMetaLog() {
+        isMetaLogSaved = false;
+        return this;
+    }
+
     public ClusterFixture leaderless() {
         claims.clear();
         return this;
@@ -399,7 +406,7 @@ public final class ClusterFixture {
                 needed,
                 rescue,
                 log,
-                /* isLogSaved= */ true,
+                isMetaLogSaved,
                 /* lastSavedSecond= */ null);
         return new ServerState(
                 new ServerName(name),

@@ -95,6 +95,17 @@ class PossibleLossesTest {
     }
 
     @Test
+    void deletionReachesAMirrorThatHasExpiredAnotherMessageFirst() throws StretchcException {
+        mirrorFiveMessages("allow_msg_ttl: true");
+        sites.get(WEST, ORDERS).messages.remove(2L);
+        sites.deleteMessages(EAST, 3);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).doesNotContain(3L);
+    }
+
+    @Test
     void deletionsReachTheMirrorBesideALoss() throws StretchcException {
         mirrorFiveMessages();
         sites.restart(EAST, 3);
