@@ -37,6 +37,9 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         operator.postponeMetaSnapshots();
         deploy();
         HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
+        // The restarts have written Raft snapshots, so only a later creation is young.
+        operator.edit("{ name: ORDERS,", "{ name: ORDERS, consumers: [{ name: young }],");
+        operator.planAndApply();
         loseEast();
         assertThat(failOver(Technique.STAND_INS).err()).contains("so that it may campaign");
         restartAllSurvivors();

@@ -65,7 +65,7 @@ abstract class Operator {
         Files.writeString(file(TOPOLOGY), text.replace(before, after));
     }
 
-    /** Keeps the servers from writing a Raft snapshot of the meta group, so that stand-ins always start with a ban. */
+    /** Keeps the servers from writing a Raft snapshot of the meta group, so that new Raft groups stay young. */
     void postponeMetaSnapshots() throws IOException {
         edit("\ndefaults:\n", "\ndefaults:\n  extra: { jetstream: { meta_compact: 100000 } }\n");
     }

@@ -52,6 +52,9 @@ final class SshLifecycleIT extends OnSystemdHosts {
         addAServer();
         HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
         assertVerified();
+        // The restarts have written Raft snapshots, so only a later creation is young.
+        operator.edit("- name: ORDERS\n", "- name: ORDERS\n    consumers: [{ name: young }]\n");
+        operator.planAndApply();
         assertThat(failOver(Technique.STAND_INS).steps())
                 .anyMatch(step -> step.action().liftsBan());
         surviveTheReturn();
