@@ -84,7 +84,7 @@ final class DriversIT {
                         .replace("\ndefaults:\n", "\ndefaults:\n  extra: { jetstream: { meta_compact: 100000 } }\n"));
 
         assertThat(recover(home, "2.12.15", topology, SERVERS)).hasSize(3);
-        assertThat(home.resolve("plan.yaml.journal.jsonl")).content().contains("lift-ban-us_1");
+        assertThat(home.resolve("failover.yaml.journal.jsonl")).content().contains("lift-ban-us_1");
     }
 
     /** Recovers from the loss of {@code us}, and returns the configuration files of the standbys that still run. */
@@ -113,7 +113,7 @@ final class DriversIT {
             TestStreams.createReplicated(client, "foo", "ha:1");
             cluster.awaitPublish(client, "foo.a");
             SERVERS.stream().filter(s -> s.startsWith("us")).forEach(cluster::kill);
-            String plan = home.resolve("plan.yaml").toString();
+            String plan = home.resolve("failover.yaml").toString();
             await().untilAsserted(() ->
                     runOk(environment, "plan", "recover", "--lost", "us", topology.toString(), "-o", plan));
             String id = PlanFiles.readId(Path.of(plan));
@@ -140,8 +140,9 @@ final class DriversIT {
                             .getMsgCount())
                     .isEqualTo(2);
             // The survivors still have routes to the lost site, which is rebuilt under new names.
-            runOk(environment, "plan", topology.toString(), "-o", plan);
-            assertThat(Files.readString(Path.of(plan))).contains("scenario:\n  kind: restore\n");
+            Path failback = home.resolve("failback.yaml");
+            runOk(environment, "plan", topology.toString(), "-o", failback.toString());
+            assertThat(Files.readString(failback)).contains("scenario:\n  kind: restore\n");
             return findRunningStandbys(home);
         } finally {
             TestProcesses.killAllUnder(home);
