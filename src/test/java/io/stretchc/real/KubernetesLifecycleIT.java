@@ -34,10 +34,14 @@ final class KubernetesLifecycleIT extends OnKubernetes {
     @Test
     void clusterSurvivesChangesAndASiteLossWithStandIns() throws Exception {
         boot("2.12.15");
+        operator.postponeMetaSnapshots();
         deploy();
         HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
+        // The restarts have written Raft snapshots, so only a later creation is young.
+        operator.edit("{ name: ORDERS,", "{ name: ORDERS, consumers: [{ name: young }],");
+        operator.planAndApply();
         loseEast();
-        failOver(Technique.STAND_INS);
+        assertThat(failOver(Technique.STAND_INS).err()).contains("so that it may campaign");
         restartAllSurvivors();
         changeWhileFailedOver();
         syncEastAndExpectItFenced();
