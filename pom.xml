@@ -539,7 +539,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- What is broken in planner and prover, and which test notices: the command stands in src/docs/architecture.md -->
+      <!-- What is broken in planner and prover, and which test notices: the command stands in src/docs/contributing/architecture.md -->
       <id>pit</id>
       <properties>
         <skipTests>false</skipTests>

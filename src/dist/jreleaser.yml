@@ -1,4 +1,4 @@
-# Publishes what release.sh made: see "Commits and releases" in src/docs/architecture.md
+# Publishes what release.sh made: see "Commits and releases" in src/docs/contributing/architecture.md
 project:
   name: stretchc
   description: Configuration management and disaster recovery for NATS JetStream clusters

@@ -1,4 +1,4 @@
-# Two mirrored clusters, each a release of the official Helm chart. See kubernetes.md.
+# Two mirrored clusters, each a release of the official Helm chart. See mirrored-clusters/deployment.md.
 format: 1
 
 cluster:

@@ -1,4 +1,4 @@
-# A super-cluster of three releases of the official Helm chart. See kubernetes.md.
+# A super-cluster of three releases of the official Helm chart. See super-clusters/deployment.md.
 format: 1
 
 cluster:

@@ -694,7 +694,7 @@ class ArchitectureTest {
 
     private static String readArchitecturePage() {
         try {
-            return Files.readString(Path.of("src/docs/architecture.md"));
+            return Files.readString(Path.of("src/docs/contributing/architecture.md"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -25,11 +25,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the public Java API against {@code src/docs/reference/java-api.txt}. A listed member must keep its signature.
+ * Checks the public Java API against {@code src/docs/contributing/java-api.txt}. A listed member must keep its signature.
  * Members may be added, except abstract methods that an embedding program would have to implement.
  */
 class PublicApiTest {
-    private static final Path API_LIST = Path.of("src/docs/reference/java-api.txt");
+    private static final Path API_LIST = Path.of("src/docs/contributing/java-api.txt");
     private static final String ROOT_PACKAGE = "io.stretchc.";
     private static final String ABSTRACT = "abstract ";
 

@@ -86,7 +86,7 @@ class ManualCommandsTest {
     @Test
     void everyPageWithRunnableBlocksHasAnIntegrationTest() throws IOException {
         var tests = new StringBuilder();
-        for (String test : List.of("WalkthroughIT", "ManualGuidesIT", "TakeOverIT")) {
+        for (String test : List.of("WalkthroughIT", "ManualGuidesIT", "IncidentRunbookIT", "TakeOverIT")) {
             tests.append(Files.readString(Path.of("src/test/java/io/stretchc/real/" + test + ".java")));
         }
 
@@ -97,10 +97,32 @@ class ManualCommandsTest {
     }
 
     @Test
-    void theTopologyOfTheReadmeIsValid() throws IOException {
-        Invocation run = Invocation.of("validate", writeReadmeTopology().toString());
+    void everySectionOfTheRunbookWithRunnableBlocksHasAnIntegrationTest() throws IOException {
+        Path runbook = Path.of("src/docs/runbook.md");
+        String tests = Files.readString(Path.of("src/test/java/io/stretchc/real/IncidentRunbookIT.java"));
 
-        assertThat(run.exit()).as(run.out() + run.err()).isZero();
+        assertThat(List.of(Files.readString(runbook).split("(?m)^#+ ", -1)))
+                .filteredOn(section ->
+                        !new ManualPage(runbook, section).blocks("sh").isEmpty())
+                .map(section -> section.substring(0, section.indexOf('\n')))
+                .isNotEmpty()
+                .allMatch(heading -> tests.contains("\"" + heading + "\""));
+    }
+
+    @Test
+    void everyCompleteTopologyIsValid() throws IOException {
+        List<String> topologies = ManualPage.readAll().stream()
+                .flatMap(page -> page.blocks("yaml").stream())
+                .filter(block -> block.startsWith("format: 1\n") && block.contains("\nsites:"))
+                .toList();
+
+        assertThat(topologies).contains(ManualPage.read(README).blocks("yaml").get(0));
+        for (String topology : topologies) {
+            Path file = Files.writeString(work.resolve("topology.yaml"), topology);
+            Invocation run = Invocation.of("validate", file.toString());
+
+            assertThat(run.exit()).as("%s%s%s", topology, run.out(), run.err()).isZero();
+        }
     }
 
     /** The README may omit paragraphs of the summary, but must not change one. */

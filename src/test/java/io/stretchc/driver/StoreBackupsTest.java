@@ -341,7 +341,7 @@ class StoreBackupsTest {
     @Test
     void scriptInTheManualLinksOnlyTheInnerBlocks() throws IOException {
         Matcher script = Pattern.compile("(?s)```bash\ncd STORE\n(.*?)```")
-                .matcher(Files.readString(Path.of("src/docs/disaster-recovery.md")));
+                .matcher(Files.readString(Path.of("src/docs/reference/stores.md")));
         assertThat(script.find()).isTrue();
 
         ProcessResult result = runShell(System.getenv(), "set -e; cd '" + store + "'\n" + script.group(1));

@@ -33,14 +33,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Evaluates the documented alert rules with promtool, on the metrics of a real cluster in each of its states. A table
- * in {@code monitoring.md} lists the alerts that must fire: first those on stretchc's metrics, then those on the exporter's.
+ * in {@code alerts.md} lists the alerts that must fire: first those on stretchc's metrics, then those on the exporter's.
  */
 @Tag("long")
 final class AlertsIT {
     private static final System.Logger LOG = System.getLogger(AlertsIT.class.getName());
     private static final String STRETCH = "topologies/stretch.yaml";
     private static final Path RULES = Path.of("src/docs/alerts.yaml").toAbsolutePath();
-    private static final Path PAGE = Path.of("src/docs/monitoring.md");
+    private static final Path PAGE = Path.of("src/docs/reference/alerts.md");
     private static final Pattern SAMPLE = Pattern.compile("((?:stretchc|gnatsd|jetstream)_\\S+\\{.*}) (.+)");
     private static final int EXPORTER_PORT = 17790;
     private static final int EMEA_1_INDEX = 0;

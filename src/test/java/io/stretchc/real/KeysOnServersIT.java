@@ -122,7 +122,7 @@ final class KeysOnServersIT {
                                 (probe.place + " " + probe.pointer).strip(),
                                 value,
                                 describeVersions(versions)))));
-        new GoldenFile(Path.of("src/docs/reference/keys-on-servers.md")).assertMatches(page.toString());
+        new GoldenFile(Path.of("src/docs/contributing/keys-on-servers.md")).assertMatches(page.toString());
     }
 
     private static String describeVersions(List<String> versions) {

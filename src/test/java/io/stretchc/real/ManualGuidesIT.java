@@ -21,8 +21,6 @@ final class ManualGuidesIT {
             stretchc lab up prod.yaml
             """;
 
-    private static final String KILL_SITE = "stretchc lab kill us";
-
     @TempDir
     private Path home = Path.of("");
 
@@ -32,27 +30,10 @@ final class ManualGuidesIT {
         Files.writeString(
                 home.resolve("prod.yaml"), Walkthrough.firstYamlBlock(Files.readString(Path.of("README.md"))));
         try (var reader = open("README.md")) {
-            reader.prepare("stretchc lab up prod.yaml\n" + KILL_SITE);
-            reader.runUntil("stretchc drill");
+            reader.runUntil("--lost");
+            reader.prepare("stretchc lab up prod.yaml\nstretchc lab kill us");
+            reader.runUntil("stretchc validate");
             reader.prepare("stretchc lab down");
-            reader.runRemaining();
-        }
-    }
-
-    @Test
-    @Tag("long")
-    void theRunbookRecoversFromALostSite() throws Exception {
-        try (var reader = open("src/docs/runbook.md")) {
-            reader.prepare(START_PRODUCTION + KILL_SITE);
-            reader.runRemaining();
-        }
-    }
-
-    @Test
-    @Tag("long")
-    void aSiteRejoinsAfterATemporaryFailover() throws Exception {
-        try (var reader = open("src/docs/disaster-recovery.md")) {
-            reader.prepare(START_PRODUCTION + KILL_SITE);
             reader.runRemaining();
         }
     }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Runs the {@code sh} blocks of a page in order, in a directory that has {@code stretchc} and {@code topologies}. It
@@ -29,6 +30,7 @@ final class ManualReader implements AutoCloseable {
     private static final Pattern PUBLISH = Pattern.compile("nats pub (\\S+) \"(\\w+)\"");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+    private final String text;
     private final Path home;
     private final int firstPort;
     private final Deque<Walkthrough.Block> remaining;
@@ -37,7 +39,8 @@ final class ManualReader implements AutoCloseable {
     ManualReader(Path page, Path home, int firstPort) throws IOException {
         this.home = home;
         this.firstPort = firstPort;
-        remaining = new ArrayDeque<>(Walkthrough.parse(Files.readString(page)).blocks());
+        text = Files.readString(page);
+        remaining = new ArrayDeque<>(Walkthrough.parse(text).blocks());
         assertThat(remaining).as("the blocks of %s", page).isNotEmpty();
         Files.createSymbolicLink(home.resolve("stretchc"), Path.of("stretchc").toAbsolutePath());
         Files.createSymbolicLink(
@@ -56,6 +59,23 @@ final class ManualReader implements AutoCloseable {
         while (!remaining.isEmpty()) {
             runBlock(remaining.remove());
         }
+    }
+
+    /** Runs the blocks between this heading and the next one, for a page that is not read from top to bottom. */
+    void runSection(String heading) throws Exception {
+        List<Walkthrough.Block> blocks = Walkthrough.parse(section(heading)).blocks();
+        assertThat(blocks).as("the blocks under `%s`", heading).isNotEmpty();
+        for (Walkthrough.Block block : blocks) {
+            runBlock(block);
+        }
+    }
+
+    /** Returns the text between this heading and the next one. */
+    String section(String heading) {
+        return Stream.of(text.split("(?m)^#+ ", -1))
+                .filter(section -> section.startsWith(heading + "\n"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the page has no heading `" + heading + "`"));
     }
 
     /** Runs a script that is not on the page, to create the situation that the page describes. */

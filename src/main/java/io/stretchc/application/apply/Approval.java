@@ -25,7 +25,7 @@ public record Approval(
 
     private static final String FAST_COPY_ADVICE =
             "Writes wait for the backup, so prefer a snapshot of the file system,"
-                    + " or hard links as described under \"Store backups\" in disaster-recovery.md.";
+                    + " or hard links as described under \"Store backups\" in reference/stores.md.";
 
     private static final String APPROVED_BY_ID = "id";
     private static final String APPROVED_BY_YES = "yes";

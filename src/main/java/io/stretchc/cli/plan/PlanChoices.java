@@ -50,8 +50,9 @@ final class PlanChoices {
             names = "--lost",
             paramLabel = "NAMES",
             description =
-                    "Declare these sites or servers permanently lost, and fail over. Once that is complete, plan the other"
-                            + " changes without them. Separate names with commas.")
+                    "Declare these sites or servers lost, and fail over. They must stay stopped until a plan brings them"
+                            + " back. Once the failover is complete, plan the other changes without them. Separate"
+                            + " names with commas.")
     List<String> lost = List.of();
 
     @Option(

@@ -147,7 +147,7 @@ final class MetricsStatusTest {
 
                 Each site has the metrics above, with `cluster="NAME-SITE"`. An unreachable site has only `stretchc_server_up` and
                 `stretchc_server_cut_off`. The time of the check, the times of backups and the following gauges have `cluster="NAME"`.
-                [Health states](health.md#mirrored-clusters) explains the values of the `problem` label.
+                [Health states](../mirrored-clusters/reference.md#health) explains the values of the `problem` label.
 
                 | metric | labels | meaning |
                 |---|---|---|

@@ -68,7 +68,7 @@ final class MirroredStatusOutputTest {
                     JsonText.parseOrMissing(Files.readString(Path.of(schema))).findValue("kind");
             assertThat(JsonText.texts(kind.path("enum"))).isEqualTo(kinds);
         }
-        assertThat(Files.readString(Path.of("src/docs/reference/health.md")))
+        assertThat(Files.readString(Path.of("src/docs/mirrored-clusters/reference.md")))
                 .containsSubsequence(
                         kinds.stream().map(kind -> "| `" + kind + "` |").toList());
     }
