@@ -1,6 +1,7 @@
 package io.stretchc.cli;
 
 import io.stretchc.cli.common.DebugLogging;
+import io.stretchc.language.diag.NameSuggester;
 import java.util.ArrayList;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
@@ -42,10 +43,20 @@ final class CommandExecutor implements IExecutionStrategy {
         CommandSpec spec = command.commandSpec();
         var arguments = new ArrayList<>(command.unmatched());
         if (command.isUsageHelpRequested()) {
-            command.matchedPositionals().forEach(positional -> arguments.addAll(positional.originalStringValues()));
+            command.matchedPositionals().stream()
+                    .flatMap(positional -> positional.originalStringValues().stream())
+                    .filter(argument -> isMistypedSubcommand(argument, spec))
+                    .forEach(arguments::add);
         }
         if (!spec.subcommands().isEmpty() && arguments.stream().anyMatch(argument -> !argument.startsWith("-"))) {
             throw new UnmatchedArgumentException(spec.commandLine(), arguments);
         }
+    }
+
+    /** Any other argument is the topology, after which {@code --help} asks for the help of this command. */
+    private static boolean isMistypedSubcommand(String argument, CommandSpec spec) {
+        return argument.matches("[A-Za-z-]+")
+                && NameSuggester.findClosest(argument, spec.subcommands().keySet())
+                        .isPresent();
     }
 }
