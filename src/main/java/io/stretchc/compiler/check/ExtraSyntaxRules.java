@@ -26,10 +26,17 @@ record ExtraSyntaxRules(Diagnostics diagnostics) {
             checkNumber(literal.value(), path);
         } else if (value instanceof Setting.Variable variable
                 && !VARIABLE_NAME.matcher(variable.name()).matches()) {
-            diagnostics.add(Code.TP109, path.child("env"), """
+            diagnostics.add(
+                    Code.TP109,
+                    path.child("env"),
+                    """
                     `%s` is not a valid environment variable name.
 
-                    Use letters, digits and `_`, and do not start with a digit.""", variable.name());
+                    %s""",
+                    variable.name(),
+                    variable.name().startsWith("$")
+                            ? "Remove the `$` and any braces."
+                            : "Use letters, digits and `_`, and do not start with a digit.");
         } else if (value instanceof Setting.Block block) {
             var names = new HashSet<String>();
             block.entries().forEach(entry -> checkEntrySyntax(entry, path.child(entry.name()), names));

@@ -36,6 +36,7 @@ final class TextRules {
             path.forEachItem(sequence.items(), (item, itemPath) -> walk(item, itemPath, diagnostics));
         } else if (node instanceof Scalar scalar) {
             checkValue(scalar.text(), path, diagnostics);
+            LiteralRules.check(scalar.text(), path, diagnostics);
         }
     }
 

@@ -49,6 +49,7 @@ public enum Code {
     TP119(WARNING, "Secret of a site may overflow"),
     TP120(WARNING, "Invalid value that does not stop a server"),
     TP121(ERROR, "Server of a leaf cluster names another cluster"),
+    TP122(WARNING, "Path or subject is taken literally"),
     AC101(WARNING, "No system account user"),
     AC102(ERROR, "More than one system account"),
     AC103(ERROR, "Account settings in operator mode"),

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  */
 public record SchemaCheck(TopologySchema schema) {
     private static final int MAX_DIAGNOSTICS = 200;
+    private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$([A-Z_][A-Z0-9_]*|\\{\\w+})");
     /** Keywords that one value can violate together. Only the first of them in this order is reported. */
     private static final List<String> FORM_KEYWORDS =
             List.of("type", "const", "enum", "minLength", "pattern", "maxLength", QuantityRanges.KEYWORD);
@@ -98,6 +100,13 @@ public record SchemaCheck(TopologySchema schema) {
         Path at = violation.path();
         invalidPaths.add(at);
         JsonNode value = violation.value();
+        if (isVariableWithDollar(violation)) {
+            diagnostics.add(Code.SC105, at, """
+            `%s` takes the name of a variable, not a reference to it.
+
+            Remove the `$` and any braces.""", formatPath(at));
+            return;
+        }
         if (isSecretPath(at) && value.isValueNode() && !value.isNull()) {
             diagnostics.add(Code.AC105, at, """
                     `%s` may contain a plaintext secret: it is neither a reference nor a hash.
@@ -115,6 +124,14 @@ public record SchemaCheck(TopologySchema schema) {
         String name = at.parent() == null ? "" : Messages.quote(formatPath(at));
         var wording = new SchemaWording(violation, name);
         diagnostics.add(wording.code(), at, "%s\n\n%s", wording.message(), wording.fix());
+    }
+
+    /** The name must be in upper case, since a password may also begin with a dollar sign. */
+    private static boolean isVariableWithDollar(SchemaViolation violation) {
+        String key = violation.path().segment();
+        return violation.keyword().equals("pattern")
+                && (key.equals("env") || key.endsWith("_env"))
+                && VARIABLE_REFERENCE.matcher(violation.value().asText()).matches();
     }
 
     /** Returns whether a key on this path usually holds a secret, which a message must not repeat. */
