@@ -3,6 +3,8 @@ package io.stretchc.importer;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.SettingKey;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +28,9 @@ final class AccountImporter {
     static final Set<String> GLOBAL_ACCOUNT_SETTINGS = Set.of("authorization", "mappings");
 
     private static final String GLOBAL_ACCOUNT = AccountName.GLOBAL.text();
+    private static final SettingKey AUTHORIZATION_KEY = SettingKey.ROOT.child("authorization");
+    private static final SettingKey USER_KEY =
+            AUTHORIZATION_KEY.child("users").item().orElseThrow();
     private static final Pattern BCRYPT_HASH = Pattern.compile("\\$2[aby]\\$[0-9]{2}\\$[./A-Za-z0-9]{53}");
 
     /** A mapping's destination in a normalized configuration: "subject", then optionally " 20%" and " in cluster". */
@@ -48,9 +53,10 @@ final class AccountImporter {
      * @param clusterName the prefix for the names of CLI contexts
      * @param confBySite the configuration of one server of each site, since subject mappings may differ between sites
      */
-    AccountImporter(SecretRegistry secrets, String clusterName, Map<String, ConfBlock> confBySite) {
+    AccountImporter(
+            SecretRegistry secrets, ServerVersion version, String clusterName, Map<String, ConfBlock> confBySite) {
         this.secrets = secrets;
-        this.extraSettings = ExtraSettings.shared(secrets);
+        this.extraSettings = ExtraSettings.shared(secrets, version);
         this.clusterName = clusterName;
         this.confBySite = confBySite;
     }
@@ -82,6 +88,9 @@ final class AccountImporter {
     }
 
     private YamlMap importAccount(String name, boolean isSystem, ConfBlock conf) {
+        SettingKey key = name.equals(GLOBAL_ACCOUNT)
+                ? AUTHORIZATION_KEY
+                : SettingKey.ROOT.child("accounts").child(name);
         var account = new YamlMap().add("name", name);
         var extra = new YamlMap();
         YamlMap limits = importJetStreamLimits(conf.block("jetstream"), extra);
@@ -102,7 +111,7 @@ final class AccountImporter {
             if (imported != null) {
                 account.put(setting, imported);
             } else if (!setting.equals("jetstream") && !setting.equals("mappings")) {
-                extra.putIfNotNull(setting, extraSettings.convert(conf, setting, name));
+                extra.putIfNotNull(setting, extraSettings.convert(conf, key, setting, name));
             }
         });
         return account.add("mappings", importMappings(name)).add("extra", extra);
@@ -171,7 +180,7 @@ final class AccountImporter {
                 user.put(setting, permissions);
             } else if (!USER_IDENTITY_KEYS.contains(setting)
                     || (value instanceof UnresolvedVariable && !setting.equals("password"))) {
-                extra.putIfNotNull(setting, extraSettings.convert(conf, setting, name));
+                extra.putIfNotNull(setting, extraSettings.convert(conf, USER_KEY, setting, name));
             }
         });
         return user.add("extra", extra);

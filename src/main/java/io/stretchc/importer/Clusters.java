@@ -17,7 +17,7 @@ public final class Clusters {
     private Clusters() {}
 
     /** Returns the servers by the name of their cluster. Unless there are several, all servers are in one group. */
-    static Map<String, List<ServerConf>> group(List<ServerConf> servers) {
+    public static Map<String, List<ServerConf>> group(List<ServerConf> servers) {
         List<String> names = TopologyImporter.clusterNames(servers);
         String first = names.isEmpty() ? TopologyImporter.DEFAULT_CLUSTER : names.get(0);
         return servers.stream()

@@ -4,10 +4,11 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfNumbers;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Secrets;
+import io.stretchc.release.SettingKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -16,39 +17,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stringMapper applied to each string that is not a secret
  */
-record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper) {
-    /** Durations that nats-server 2.9 and 2.10 accept only as a number of seconds. */
-    private static final Set<String> DURATIONS_IN_SECONDS = Set.of("timeout", "reconnect");
-
+record ExtraSettings(SecretRegistry secrets, ServerVersion version, UnaryOperator<String> stringMapper) {
     /** Creates a converter for settings that all servers share. */
-    static ExtraSettings shared(SecretRegistry secrets) {
-        return new ExtraSettings(secrets, text -> text);
+    static ExtraSettings shared(SecretRegistry secrets, ServerVersion version) {
+        return new ExtraSettings(secrets, version, text -> text);
     }
 
     /** Creates a converter for the settings of one server, which replaces its name by a placeholder. */
-    static ExtraSettings forServer(SecretRegistry secrets, ServerConf server) {
-        return new ExtraSettings(secrets, server::insertPlaceholder);
+    static ExtraSettings forServer(SecretRegistry secrets, ServerVersion version, ServerConf server) {
+        return new ExtraSettings(secrets, version, server::insertPlaceholder);
     }
 
     /**
      * Converts one setting of a block.
      *
+     * @param blockKey where the block stands in a configuration
      * @param owner to whom a secret in it belongs, such as a user
      * @return null if the setting is absent, or holds a secret that no variable can replace
      */
     @Nullable
-    Object convert(ConfBlock block, String name, String owner) {
+    Object convert(ConfBlock block, SettingKey blockKey, String name, String owner) {
         Object value = block.get(name);
         if (value != null && isSecretScalar(name, value)) {
             return secrets.registerVariable(block, name, owner);
         }
-        if (value == null) {
-            return null;
-        }
-        return convertValue(
-                DURATIONS_IN_SECONDS.contains(name) ? ConfNumbers.toSeconds(value) : value,
-                owner,
-                block.location(name));
+        return value == null ? null : convertValue(value, blockKey.child(name), owner, block.location(name));
     }
 
     /** URLs with credentials do not count here, because {@link #convertString} names them after their host. */
@@ -60,17 +53,19 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
         return Secrets.isSecretKey(name) && !(value instanceof ConfBlock) && !(value instanceof List);
     }
 
-    private @Nullable Object convertValue(Object value, String owner, @Nullable Location location) {
+    private @Nullable Object convertValue(Object value, SettingKey key, String owner, @Nullable Location location) {
         if (value instanceof ConfBlock block) {
             var map = new YamlMap();
-            block.keySet().forEach(name -> map.putIfNotNull(name, convert(block, name, owner)));
+            block.keySet().forEach(name -> map.putIfNotNull(name, convert(block, key, name, owner)));
             return map;
         }
         if (value instanceof List<?> list) {
-            return convertList(list, owner, location);
+            return convertList(list, key, owner, location);
         }
         if (value instanceof String text) {
-            return convertString(text, location);
+            return key.isDuration() && !Secrets.looksLikeSecret(text)
+                    ? ConfNumbers.toAcceptedForm(text, key, version)
+                    : convertString(text, location);
         }
         if (value instanceof UnresolvedVariable variable) {
             return secrets.registerVariable(variable, location, owner, "");
@@ -78,7 +73,7 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
         return value;
     }
 
-    List<Object> convertList(List<?> list, String owner, @Nullable Location location) {
+    List<Object> convertList(List<?> list, SettingKey key, String owner, @Nullable Location location) {
         // A variable that holds the whole list cannot stand for one item.
         Location ofItems = location == null
                 ? null
@@ -86,7 +81,7 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
         var items = new ArrayList<Object>();
         for (Object item : list) {
             String user = item instanceof ConfBlock block ? block.text("user") : null;
-            Object converted = convertValue(item, user == null ? owner : user, ofItems);
+            Object converted = convertValue(item, key.item().orElse(key), user == null ? owner : user, ofItems);
             if (converted != null) {
                 items.add(converted);
             }

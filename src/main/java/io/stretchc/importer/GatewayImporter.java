@@ -7,6 +7,7 @@ import io.stretchc.compiler.resolve.FirstElection;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.SettingKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,6 +31,7 @@ final class GatewayImporter {
     private final Map<String, List<ServerConf>> clusters;
     private final Map<String, YamlMap> settingsByServer;
     private final SecretRegistry secrets;
+    private final ExtraSettings extraSettings;
     private final TlsImporter tlsImporter;
     private final FirstElection election;
 
@@ -55,6 +57,7 @@ final class GatewayImporter {
         this.clusters = clusters;
         this.settingsByServer = settingsByServer;
         this.secrets = secrets;
+        this.extraSettings = ExtraSettings.shared(secrets, version);
         this.tlsImporter = tlsImporter;
         clusters.forEach((cluster, servers) -> entriesByCluster.put(cluster, importCluster(cluster, servers.get(0))));
     }
@@ -205,7 +208,11 @@ final class GatewayImporter {
             return secrets.registerVariable(
                     new UnresolvedVariable(remote.variable()), remote.location(), remote.name(), "urls");
         }
-        return ExtraSettings.shared(secrets).convertList(remote.urls(), remote.name(), remote.location());
+        return extraSettings.convertList(
+                remote.urls(),
+                SettingKey.ROOT.child("gateway").child("gateways").child("urls"),
+                remote.name(),
+                remote.location());
     }
 
     /** Returns whether the compiler derives this entry for another cluster. */

@@ -6,11 +6,11 @@ import io.stretchc.compiler.resolve.HostPort;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -29,10 +29,26 @@ import org.jspecify.annotations.Nullable;
  *   <li>if there are no routes, the gateway host of other clusters that contains its name, or is the only one;
  *   <li>the name of its container, if the routes lead to other containers;
  *   <li>the only route that other servers list and this one does not;
- *   <li>as a guess, any route that no other server has claimed.
+ *   <li>as a guess, any route that no other server has claimed;
+ *   <li>an address on which it listens, or the name of its container;
+ *   <li>as an assumption, the host of all other servers, or else its own name.
  * </ol>
  */
 final class HostGuesser {
+    /** What speaks for the host of a server. */
+    enum Basis {
+        /** The input gives it. */
+        STATED,
+        /** The input has this host, but may mean another server by it. */
+        GUESSED,
+        /** The input has no host, and no server connects to it. */
+        LOCAL,
+        /** The input has no host, but the routes of the other servers need one. */
+        INVENTED
+    }
+
+    private static final String LOOPBACK = "127.0.0.1";
+
     private final List<ServerConf> servers;
     private final Map<String, Set<String>> routesByServer = new HashMap<>();
     private final Set<String> allRoutes = new LinkedHashSet<>();
@@ -40,7 +56,7 @@ final class HostGuesser {
     /** The empty string stands for a host that is not determined yet. */
     private final Map<String, String> hostsByServer = new LinkedHashMap<>();
 
-    private final Set<String> guessedServers = new LinkedHashSet<>();
+    private final Map<String, Basis> basisByServer = new HashMap<>();
 
     /**
      * Guesses the hosts of one cluster.
@@ -74,18 +90,25 @@ final class HostGuesser {
                     .orElse("");
             hostsByServer.put(server.name(), host);
         }
+        if (servers.size() == 1 && allRoutes.isEmpty() && hostOf(servers.get(0)).isEmpty()) {
+            assign(servers.get(0), LOOPBACK, Basis.LOCAL);
+        }
         separateCollidingServers();
         assignUnclaimedRoutes();
         separateCollidingServers();
+        servers.stream().filter(server -> hostOf(server).isEmpty()).forEach(this::inventHost);
     }
 
     String hostOf(ServerConf server) {
         return hostsByServer.getOrDefault(server.name(), server.name());
     }
 
-    /** Returns the names of the servers whose host is only a guess. */
-    Set<String> guessedServers() {
-        return guessedServers;
+    List<ServerConf> servers() {
+        return servers;
+    }
+
+    Basis basisOf(ServerConf server) {
+        return basisByServer.getOrDefault(server.name(), Basis.STATED);
     }
 
     /**
@@ -98,6 +121,8 @@ final class HostGuesser {
         String hostPrefix = ownRoute.replaceFirst("\\d+$", "");
         List<String> routesToHost = allRoutes.stream()
                 .filter(route -> route.startsWith(hostPrefix) && route.indexOf(':', hostPrefix.length()) < 0)
+                .filter(route -> route.equals(ownRoute)
+                        || servers.stream().noneMatch(other -> route.equals(routeAddress(hostOf(other), other))))
                 .toList();
         return routesToHost.size() != 1 || routesToHost.contains(ownRoute)
                 ? null
@@ -156,11 +181,8 @@ final class HostGuesser {
         return hosts.size() == 1 ? Optional.of(hosts.get(0)) : Optional.empty();
     }
 
-    /** A server often lists routes to all servers but itself. A single server without routes is local. */
+    /** A server often lists routes to all servers but itself. */
     private Optional<String> findByElimination(ServerConf server) {
-        if (servers.size() == 1 && allRoutes.isEmpty()) {
-            return Optional.of("127.0.0.1");
-        }
         Set<String> ownRoutes = routesOf(server);
         String portSuffix = ":" + server.routePort();
         List<String> unlisted =
@@ -171,60 +193,85 @@ final class HostGuesser {
         return candidates.size() == 1 ? Optional.of(HostPort.parseHost(candidates.get(0))) : Optional.empty();
     }
 
+    /** If there are too few routes for all servers, a route that a server lists itself may be a name for all of them. */
     private void assignUnclaimedRoutes() {
-        var claimed = new HashSet<String>();
-        servers.forEach(server -> claimed.add(routeAddress(hostOf(server), server)));
-        for (ServerConf server : servers) {
-            if (hostOf(server).isEmpty()) {
-                Set<String> ownRoutes = routesOf(server);
-                boolean listsAllRoutes = ownRoutes.size() == allRoutes.size();
-                String address = allRoutes.stream()
-                        .filter(route -> !claimed.contains(route) && (listsAllRoutes || !ownRoutes.contains(route)))
-                        .findFirst()
-                        .orElseGet(() -> fallbackHost(server));
-                claimed.add(address);
-                recordGuess(server, HostPort.parseHost(address));
+        var unclaimed = new LinkedHashSet<>(allRoutes);
+        servers.forEach(server -> unclaimed.remove(routeAddress(hostOf(server), server)));
+        List<ServerConf> withoutHost =
+                servers.stream().filter(server -> hostOf(server).isEmpty()).toList();
+        boolean areEnough = unclaimed.size() >= withoutHost.size();
+        for (ServerConf server : withoutHost) {
+            Set<String> ownRoutes = routesOf(server);
+            Optional<String> ownHost = findOwnHosts(server).findFirst();
+            boolean mayListItself = ownRoutes.size() == allRoutes.size() && (areEnough || ownHost.isEmpty());
+            Optional<String> route = unclaimed.stream()
+                    .filter(address -> mayListItself || !ownRoutes.contains(address))
+                    .findFirst();
+            if (route.isPresent()) {
+                unclaimed.remove(route.get());
+                assign(server, HostPort.parseHost(route.get()), Basis.GUESSED);
+            } else {
+                ownHost.ifPresent(host -> assign(server, host, Basis.STATED));
             }
         }
     }
 
-    /** Returns the host of all other servers if they share one, or else the server's name. */
-    private String fallbackHost(ServerConf server) {
-        List<String> knownHosts = hostsByServer.values().stream()
-                .filter(host -> !host.isEmpty())
-                .distinct()
-                .toList();
-        return knownHosts.size() == 1 && !routesOf(server).isEmpty() ? knownHosts.get(0) : ownName(server);
+    /** Returns the addresses on which a server listens and others may reach it, then the names of its container. */
+    private Stream<String> findOwnHosts(ServerConf server) {
+        Stream<String> listenHosts = Stream.of(server.settings().block("cluster"), server.settings())
+                .map(ServerConf::listenHost)
+                .filter(host -> !isWildcard(host) && isLiteral(host))
+                .filter(host -> !HostPort.isLoopback(host)
+                        || allRoutes.stream().map(HostPort::parseHost).allMatch(HostPort::isLoopback));
+        return Stream.concat(listenHosts, server.hostNames().stream());
+    }
+
+    /** Servers whose routes lead to one host may all run there, if their client ports differ. */
+    private void inventHost(ServerConf server) {
+        List<ServerConf> others =
+                servers.stream().filter(other -> !hostOf(other).isEmpty()).toList();
+        List<String> hosts = others.stream().map(this::hostOf).distinct().toList();
+        boolean mayShareHost = hosts.size() == 1
+                && !routesOf(server).isEmpty()
+                && others.stream().noneMatch(other -> Objects.equals(clientPort(other), clientPort(server)));
+        if (mayShareHost) {
+            assign(server, hosts.get(0), HostPort.isLoopback(hosts.get(0)) ? Basis.STATED : Basis.INVENTED);
+        } else {
+            assign(server, server.name(), Basis.INVENTED);
+        }
     }
 
     /**
      * Two servers cannot have the same host and client port. If they seem to, they run in containers, or one DNS name
-     * leads to all of them. Each then gets the address on which it listens for routes, or else its name.
+     * leads to all of them. Each then gets a host of its own, or none.
      */
     private void separateCollidingServers() {
         Map<String, List<ServerConf>> serversByClientAddress = servers.stream()
                 .filter(server -> !hostOf(server).isEmpty())
-                .collect(Collectors.groupingBy(
-                        server -> hostOf(server) + ":" + ServerConf.listenPort(server.settings())));
+                .collect(Collectors.groupingBy(server -> hostOf(server) + ":" + clientPort(server)));
         for (List<ServerConf> group : serversByClientAddress.values()) {
             if (group.size() > 1) {
                 for (ServerConf server : group) {
-                    String routeHost = ServerConf.listenHost(server.settings().block("cluster"));
-                    boolean isDistinct = !isWildcard(routeHost) && !routeHost.equals(hostOf(server));
-                    recordGuess(server, isDistinct ? routeHost : ownName(server));
+                    String shared = hostOf(server);
+                    assign(
+                            server,
+                            findOwnHosts(server)
+                                    .filter(host -> !host.equals(shared))
+                                    .findFirst()
+                                    .orElse(""),
+                            Basis.STATED);
                 }
             }
         }
     }
 
-    /** Returns the name of the server's container, or else that of the server. */
-    private static String ownName(ServerConf server) {
-        return server.hostNames().isEmpty() ? server.name() : server.hostNames().get(0);
+    private static @Nullable Long clientPort(ServerConf server) {
+        return ServerConf.listenPort(server.settings());
     }
 
-    private void recordGuess(ServerConf server, String host) {
-        guessedServers.add(server.name());
+    private void assign(ServerConf server, String host, Basis basis) {
         hostsByServer.put(server.name(), host);
+        basisByServer.put(server.name(), basis);
     }
 
     private Set<String> routesOf(ServerConf server) {

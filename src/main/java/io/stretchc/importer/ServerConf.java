@@ -52,7 +52,13 @@ public record ServerConf(
         /** It runs in Kubernetes, where secrets come from the environment and not from files. */
         POD,
         /** It is one of several servers that share a file, and its name is derived from the routes. */
-        NAMED_AFTER_ROUTE
+        NAMED_AFTER_ROUTE,
+
+        /** The timeout of an authorization is written as a string. */
+        TIMEOUT_AS_STRING,
+
+        /** It has no JetStream, but a setting of its domain. */
+        DOMAIN_WITHOUT_JETSTREAM
     }
 
     static final String ALL_INTERFACES = "0.0.0.0";
@@ -92,7 +98,7 @@ public record ServerConf(
                 null,
                 null,
                 List.of(),
-                Set.of(),
+                LostDetails.findTraits(conf, normalized),
                 RemoteGateway.listIn(conf),
                 Fingerprints.of(conf));
     }
@@ -101,7 +107,11 @@ public record ServerConf(
     public static ServerConf of(DeployedServer server, ConfBlock conf) {
         DeployedServer.Identity identity = server.identity();
         ServerConf named = of(server.configurationOrigin(), identity.name(), conf);
-        boolean isPod = identity.platform() == DeployedServer.Platform.KUBERNETES;
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        traits.addAll(named.traits);
+        if (identity.platform() == DeployedServer.Platform.KUBERNETES) {
+            traits.add(Trait.POD);
+        }
         return new ServerConf(
                 named.file,
                 named.name,
@@ -110,7 +120,7 @@ public record ServerConf(
                 identity.version(),
                 null,
                 identity.hostNames(),
-                isPod ? Set.of(Trait.POD) : Set.of(),
+                traits,
                 named.gateways,
                 named.fingerprints);
     }
@@ -175,6 +185,11 @@ public record ServerConf(
     /** Returns whether the server has routes or gateways, even if its cluster has no name. */
     public boolean isClustered() {
         return settings.containsKey("cluster") || settings.containsKey("gateway");
+    }
+
+    /** Returns whether this is the server of that name, and has neither routes nor gateways. */
+    public boolean isStandalone(@Nullable String serverName) {
+        return name.equals(serverName) && !isClustered();
     }
 
     /** Returns whether others know the server by its name: its JetStream peers, or the hub of a leaf node. */

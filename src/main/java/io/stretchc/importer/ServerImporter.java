@@ -5,6 +5,7 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownSettings;
+import io.stretchc.release.SettingKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,7 +137,8 @@ record ServerImporter(
                 extra.add(name, importExtraOfBlock(server, name, conf.block(name)));
             } else if (belongsInExtra(server, KnownSettings.TOP, name)) {
                 extra.putIfNotNull(
-                        name, ExtraSettings.forServer(secrets, server).convert(conf, name, name));
+                        name,
+                        ExtraSettings.forServer(secrets, version, server).convert(conf, SettingKey.ROOT, name, name));
             }
         });
         if (hosts.findPublishedPort(server) != null) {
@@ -160,7 +162,9 @@ record ServerImporter(
                     default -> blockName;
                 };
                 extra.putIfNotNull(
-                        name, ExtraSettings.forServer(secrets, server).convert(block, name, owner));
+                        name,
+                        ExtraSettings.forServer(secrets, version, server)
+                                .convert(block, SettingKey.ROOT.child(blockName), name, owner));
             }
         }
         return extra;

@@ -4,6 +4,7 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.release.KnownSettings;
+import io.stretchc.release.SettingKey;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -71,7 +72,7 @@ record TlsImporter(ServerVersion version, SecretRegistry secrets) {
         if (settings.isEmpty()) {
             return null;
         }
-        var extraSettings = ExtraSettings.forServer(secrets, server);
+        var extraSettings = ExtraSettings.forServer(secrets, version, server);
         for (String key : OTHER_KEYS) {
             if (hasKey(tls, key)) {
                 settings.putIfNotNull(key, importValue(tls.get(key), server));
@@ -79,7 +80,8 @@ record TlsImporter(ServerVersion version, SecretRegistry secrets) {
         }
         for (String name : tls.keySet()) {
             if (!hasKey(tls, name) && KnownSettings.has("tls", name, version)) {
-                settings.child("extra").putIfNotNull(name, extraSettings.convert(tls, name, secretOwner));
+                settings.child("extra")
+                        .putIfNotNull(name, extraSettings.convert(tls, SettingKey.TLS, name, secretOwner));
             }
         }
         return settings;

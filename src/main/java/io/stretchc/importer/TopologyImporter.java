@@ -5,12 +5,15 @@ import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.importer.deployment.UnverifiedPart;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.SettingKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +65,9 @@ public final class TopologyImporter {
     /** The lines of the header comment that ask the user to review something. */
     private final List<String> notes = new ArrayList<>();
 
+    private final List<String> hostNotes = new ArrayList<>();
+    private final List<UnverifiedPart> unverified = new ArrayList<>();
+
     private TopologyImporter(List<ServerConf> servers, @Nullable ServerVersion version) {
         this.version = version == null ? DEFAULT_VERSION : version;
         this.isVersionKnown = version != null;
@@ -84,12 +90,16 @@ public final class TopologyImporter {
      * @param secrets the secrets that it refers to, by name
      * @param unreported the keys that the user must complete, each with what servers do not report about it
      * @param accountDifferences a sentence for each cluster that has other accounts than the topology
+     * @param hostNotes a sentence for each kind of host that is not certain, although no route depends on it
+     * @param unverified what may differ although no comparison shows it, such as a host that only the topology has
      */
     public record Imported(
             String text,
             SortedMap<String, Secret> secrets,
             SortedMap<String, String> unreported,
-            List<String> accountDifferences) {}
+            List<String> accountDifferences,
+            List<String> hostNotes,
+            List<UnverifiedPart> unverified) {}
 
     /**
      * Imports one cluster, or the clusters of a super-cluster.
@@ -106,7 +116,9 @@ public final class TopologyImporter {
                 text,
                 importer.secrets.secretsByName(),
                 importer.findUnreportedKeys(),
-                importer.accounts.describeDifferences());
+                importer.accounts.describeDifferences(),
+                importer.hostNotes,
+                importer.unverified);
     }
 
     /** Returns the distinct cluster names of the servers. */
@@ -129,6 +141,7 @@ public final class TopologyImporter {
             topology.put("gateway", gateway);
         }
         addAccess(topology);
+        servers.forEach(server -> unverified.addAll(LostDetails.describe(server, version)));
         var streamImporter = new StreamImporter(siteGuess::siteOf, isSuperCluster() ? clusters : Map.of());
         List<YamlMap> importedStreams = streamImporter.importStreams(streams);
         topology.add("placements", streamImporter.placements()).add("streams", importedStreams);
@@ -145,7 +158,7 @@ public final class TopologyImporter {
     }
 
     private YamlMap importClusterSettings() {
-        ConfBlock jetStream = firstServer.settings().block("jetstream");
+        ConfBlock jetStream = findJetStreamSettings();
         var cluster = new YamlMap()
                 .add("name", name())
                 .add("domain", jetStream.text("domain"))
@@ -161,6 +174,16 @@ public final class TopologyImporter {
             cluster.put("unique_value", "tags");
         }
         return cluster;
+    }
+
+    /** Returns the settings of the first server that has JetStream. */
+    private ConfBlock findJetStreamSettings() {
+        return servers.stream()
+                .filter(server -> server.settings().containsKey("jetstream"))
+                .findFirst()
+                .orElse(firstServer)
+                .settings()
+                .block("jetstream");
     }
 
     private static boolean hasTag(ServerConf server, String tag) {
@@ -258,7 +281,7 @@ public final class TopologyImporter {
         ConfBlock conf = firstServer.settings();
         boolean hasClusterBlock = !isSingleServer() || !conf.containsKey("jetstream");
         boolean hasHubs = !importHubs().isEmpty();
-        String uniquePrefix = Objects.requireNonNullElse(conf.block("jetstream").text("unique_tag"), "");
+        String uniquePrefix = Objects.requireNonNullElse(findJetStreamSettings().text("unique_tag"), "");
         return new ServerImporter(version, hasClusterBlock, hasHubs, uniquePrefix, hosts, secrets);
     }
 
@@ -315,15 +338,39 @@ public final class TopologyImporter {
             notes.add("Servers: derived from the routes, because `server_name` comes from the environment.");
         }
         notes.add("Sites: " + siteGuess.reason());
-        List<String> guessed = hosts.stream()
-                .flatMap(guesser -> guesser.guessedServers().stream())
-                .toList();
-        if (!guessed.isEmpty()) {
-            notes.add("Hosts: guessed from the routes for " + abbreviate(guessed) + ".");
-        }
+        addHostNotes(hosts);
         if (!servers.stream().allMatch(ServerConf::hasExplicitName)) {
             notes.add("Names: a server without `server_name` is named after its file, service or pod.");
         }
+    }
+
+    private void addHostNotes(Collection<HostGuesser> hosts) {
+        var namesByBasis = new EnumMap<HostGuesser.Basis, List<String>>(HostGuesser.Basis.class);
+        hosts.forEach(guesser -> guesser.servers()
+                .forEach(server -> namesByBasis
+                        .computeIfAbsent(guesser.basisOf(server), absent -> new ArrayList<>())
+                        .add(server.name())));
+        namesByBasis.forEach((basis, names) -> {
+            String listed = abbreviate(names);
+            switch (basis) {
+                case STATED -> {}
+                case GUESSED -> addHostNote("Hosts: guessed from the routes for " + listed + ".");
+                case LOCAL -> addHostNote("Hosts: none is known for " + listed + ", so 127.0.0.1 is assumed.");
+                case INVENTED -> {
+                    notes.add("Hosts: none is known for " + listed
+                            + ". Replace each assumed `host`, or the cluster may split.");
+                    unverified.add(new UnverifiedPart(
+                            listed,
+                            "no host is known, so the compiled routes lead to an assumed one, and the cluster may split",
+                            "In the topology, set `host` to the address at which the other servers reach each."));
+                }
+            }
+        });
+    }
+
+    private void addHostNote(String note) {
+        notes.add(note);
+        hostNotes.add(note);
     }
 
     private YamlMap importSite(String name, List<ServerConf> members, Map<String, YamlMap> settingsByServer) {
@@ -447,7 +494,7 @@ public final class TopologyImporter {
         siteGuess
                 .sites()
                 .forEach((site, members) -> confBySite.put(site, members.get(0).settings()));
-        var accountImporter = new AccountImporter(secrets, name(), confBySite);
+        var accountImporter = new AccountImporter(secrets, version, name(), confBySite);
         topology.add("accounts", accountImporter.importAccounts(accounts.addMissingTo(conf)))
                 .add("no_auth_user", conf.text("no_auth_user"))
                 .add("hubs", importHubs());
@@ -464,9 +511,9 @@ public final class TopologyImporter {
         if (location != null
                 && (location.file().equals(firstServer.file())
                         || location.file().endsWith("/" + ACCOUNTS_FILE))) {
-            var extraSettings = ExtraSettings.shared(secrets);
-            OPERATOR_SETTINGS.forEach(
-                    name -> settings.putIfNotNull(name, extraSettings.convert(conf, name, "operator")));
+            var extraSettings = ExtraSettings.shared(secrets, version);
+            OPERATOR_SETTINGS.forEach(name ->
+                    settings.putIfNotNull(name, extraSettings.convert(conf, SettingKey.ROOT, name, "operator")));
         }
         return settings;
     }

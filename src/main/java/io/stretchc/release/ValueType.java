@@ -1,5 +1,6 @@
 package io.stretchc.release;
 
+import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
 import java.util.List;
@@ -30,6 +31,25 @@ public sealed interface ValueType {
         @Override
         public String describe(ServerVersion version) {
             return description;
+        }
+    }
+
+    /** A string such as {@code 90s}. */
+    record Duration(boolean mayBeNegative) implements ValueType {
+        @Override
+        public Optional<ValueType> match(Setting value, ServerVersion version) {
+            return value instanceof Setting.Text text
+                            && Age.parseServerSyntax(text.value().replaceFirst(mayBeNegative ? "^[-+]" : "^[+]", ""))
+                                    .isPresent()
+                    ? Optional.of(this)
+                    : Optional.empty();
+        }
+
+        @Override
+        public String describe(ServerVersion version) {
+            return mayBeNegative
+                    ? "a duration in `h`, `m`, `s` or `ms`, such as `90s`"
+                    : "a duration that is not negative, such as `90s`";
         }
     }
 

@@ -1,7 +1,6 @@
 package io.stretchc.release;
 
 import io.stretchc.language.jetstream.Subjects;
-import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.platform.text.Messages;
@@ -45,11 +44,8 @@ final class ValueTypeParser {
         add("integer", "an integer or a size such as `4KB`, without quotes or spaces", literal(WHOLE_NUMBER));
         add("number", "a number", literal("-?\\d.*"));
         add("string", "a quoted string", value -> value instanceof Setting.Text);
-        add("duration", "a duration in `h`, `m`, `s` or `ms`, such as `90s`", ValueTypeParser::isDuration);
-        add(
-                "unsigned_duration",
-                "a duration that is not negative, such as `90s`",
-                text("[^-].*").and(ValueTypeParser::isDuration));
+        typesByName.put("duration", new ValueType.Duration(/* mayBeNegative= */ true));
+        typesByName.put("unsigned_duration", new ValueType.Duration(/* mayBeNegative= */ false));
         typesByName.put("seconds", new ValueType.Seconds());
         add("size", "a quoted size such as `\"64M\"`", text("(\\d{1,9}[KMGT])?"));
         add("percentage", "a percentage such as `50%`", text("(100|\\d{1,2})%?"));
@@ -170,11 +166,6 @@ final class ValueTypeParser {
                 words.size() == 1 ? quoted : "one of " + quoted,
                 value -> value instanceof Setting.Text text
                         && words.stream().anyMatch(word -> isSame.test(word, text.value())));
-    }
-
-    private static boolean isDuration(Setting value) {
-        return value instanceof Setting.Text text
-                && Age.parseServerSyntax(text.value().replaceFirst("^[-+]", "")).isPresent();
     }
 
     private static Predicate<Setting> literal(String regex) {

@@ -18,36 +18,44 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the servers of a cluster or super-cluster.
+ * Selects the servers of a cluster or super-cluster, or a standalone server.
  *
  * @param wanted gives the names of the clusters to select among some servers; none to select all servers
+ * @param standalone the name of the server to select if none of these clusters exists; null for none
  */
-record ClusterFilter(Function<List<ServerConf>, List<String>> wanted) {
+record ClusterFilter(
+        Function<List<ServerConf>, List<String>> wanted,
+        @Nullable String standalone) {
     /**
      * Selects one cluster.
      *
-     * @param cluster its name; null for the only cluster or super-cluster
+     * @param cluster its name, or that of a standalone server; null for the only cluster or super-cluster
      */
     static ClusterFilter ofCluster(@Nullable String cluster) {
         if (cluster != null) {
-            return new ClusterFilter(servers -> List.of(cluster));
+            return new ClusterFilter(servers -> List.of(cluster), cluster);
         }
         return new ClusterFilter(
-                servers -> Clusters.areConnected(servers) ? TopologyImporter.clusterNames(servers) : List.of());
+                servers -> Clusters.areConnected(servers) ? TopologyImporter.clusterNames(servers) : List.of(), null);
     }
 
     /** Selects the clusters of a topology. For a super-cluster, that includes any that it has retired. */
     static ClusterFilter ofTopology(ClusterModel backbone) {
         List<String> declared = backbone.clusterNames();
         if (declared.equals(List.of(backbone.name()))) {
-            return ofCluster(backbone.name());
+            String onlyServer = backbone.servers().size() == 1
+                    ? backbone.servers().get(0).name().text()
+                    : null;
+            return new ClusterFilter(servers -> declared, onlyServer);
         }
         List<String> external = backbone.externalGateways().stream()
                 .map(GatewaySpec.Remote::name)
                 .toList();
-        return new ClusterFilter(servers -> Clusters.findConnected(declared, servers).stream()
-                .filter(cluster -> !external.contains(cluster))
-                .toList());
+        return new ClusterFilter(
+                servers -> Clusters.findConnected(declared, servers).stream()
+                        .filter(cluster -> !external.contains(cluster))
+                        .toList(),
+                null);
     }
 
     /**
@@ -57,13 +65,14 @@ record ClusterFilter(Function<List<ServerConf>, List<String>> wanted) {
     List<ServerConf> select(List<ServerConf> servers, Console console) {
         List<String> clusters = TopologyImporter.clusterNames(servers);
         Set<String> names = new HashSet<>(wanted.apply(servers));
-        if (Collections.disjoint(names, clusters)) {
+        boolean isClusterFound = !Collections.disjoint(names, clusters);
+        if (!isClusterFound && servers.stream().noneMatch(server -> server.isStandalone(standalone))) {
             return servers;
         }
         var selected = new ArrayList<ServerConf>();
         for (ServerConf server : servers) {
             boolean adoptsName = server.cluster() == null && server.isClustered() && clusters.size() == 1;
-            if (adoptsName || names.contains(server.cluster())) {
+            if (isClusterFound ? adoptsName || names.contains(server.cluster()) : server.isStandalone(standalone)) {
                 selected.add(server);
             } else {
                 String subject = server.isReported() ? server.name() : server.file();

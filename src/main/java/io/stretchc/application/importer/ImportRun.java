@@ -22,12 +22,12 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ClusterSelection;
 import io.stretchc.importer.Clusters;
+import io.stretchc.importer.DifferenceAdvice;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.StreamDefinitions;
 import io.stretchc.importer.TopologyImporter;
 import io.stretchc.importer.deployment.ReleaseNaming;
-import io.stretchc.importer.deployment.UnverifiedPart;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.ServerVersion;
@@ -36,14 +36,21 @@ import io.stretchc.platform.system.OwnerOnly;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.topology.ImportText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +132,10 @@ public record ImportRun(Console console) {
 
     /** Expects the whole super-cluster, unless the user or the files select one cluster. */
     private static ExpectedCluster expectClusters(@Nullable String cluster, Optional<ServerInput> inFiles) {
+        if (inFiles.filter(input -> input.servers().stream().allMatch(server -> server.isStandalone(cluster)))
+                .isPresent()) {
+            return ExpectedCluster.NONE;
+        }
         boolean isOneSelected = cluster != null
                 || inFiles.filter(input ->
                                 TopologyImporter.clusterNames(input.servers()).size() < 2)
@@ -144,17 +155,24 @@ public record ImportRun(Console console) {
     /** Returns the error if the servers do not form exactly one cluster or super-cluster, or not the one that the user names. */
     private static Optional<String> findAmbiguity(List<ServerConf> servers, @Nullable String cluster) {
         List<String> clusters = TopologyImporter.clusterNames(servers);
-        if ((clusters.size() > 1 && !Clusters.areConnected(servers))
-                || (cluster != null && !clusters.contains(cluster))) {
-            return Optional.of("cannot tell which cluster to import\n\nClusters found: " + Messages.quoteAll(clusters)
-                    + ". Select one with --cluster.");
+        List<String> standalone = servers.stream()
+                .filter(server -> !server.isClustered())
+                .map(ServerConf::name)
+                .toList();
+        boolean isFound = cluster == null || clusters.contains(cluster) || standalone.contains(cluster);
+        if (isFound && clusters.isEmpty() && standalone.size() > 1 && standalone.size() == servers.size()) {
+            return Optional.of("the servers are not clustered: " + Messages.quoteAll(standalone)
+                    + "\n\nEach standalone server needs its own topology. Select one by its name with --cluster.");
         }
-        if (clusters.isEmpty() && servers.size() > 1 && servers.stream().noneMatch(ServerConf::isClustered)) {
-            return Optional.of("the servers are not clustered: "
-                    + Messages.quoteAll(servers.stream().map(ServerConf::name).toList())
-                    + "\n\nEach standalone server needs its own topology. Import one file at a time.");
+        if (isFound && (clusters.size() < 2 || Clusters.areConnected(servers))) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        String choices = (clusters.isEmpty() ? "" : "Clusters found: " + Messages.quoteAll(clusters) + ". ")
+                + (standalone.isEmpty() ? "" : "Standalone servers found: " + Messages.quoteAll(standalone) + ". ");
+        return Optional.of("cannot tell which cluster to import\n\n"
+                + (choices.isEmpty()
+                        ? "The cluster has no name. Omit --cluster."
+                        : choices + "Select one with --cluster."));
     }
 
     private void warnAboutMixedVersions(List<ServerConf> servers) {
@@ -203,11 +221,21 @@ public record ImportRun(Console console) {
             return;
         }
         try {
-            Files.writeString(Path.of(output), text, StandardOpenOption.CREATE_NEW);
+            // The same text is no loss, and lets the command be repeated with `--secrets`.
+            if (!hasContent(Path.of(output), text)) {
+                Files.writeString(Path.of(output), text, StandardOpenOption.CREATE_NEW);
+            }
             console.say("Wrote " + output + ". " + remark);
         } catch (IOException | InvalidPathException e) {
             throw CommandExitException.cannotWrite(output, e);
         }
+    }
+
+    private static boolean hasContent(Path file, String text) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return Files.isRegularFile(file)
+                && Files.size(file) == bytes.length
+                && Arrays.equals(Files.readAllBytes(file), bytes);
     }
 
     private ExitCode write(
@@ -225,6 +253,8 @@ public record ImportRun(Console console) {
         TopologyImporter.Imported imported = TopologyImporter.importCluster(servers, version, streams.streams());
         writeText(imported.text(), output, "Next: stretchc validate " + output);
         imported.accountDifferences().forEach(difference -> console.say("Warning: " + difference));
+        imported.hostNotes()
+                .forEach(note -> console.say(Messages.sanitizeSentence(note) + " Check `host` in the topology."));
         String name = output.equals("-") ? "topology" : output;
         CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, name, imported.text(), null);
         var loaded = new TopologyLoader.Loaded(new SourceText(name, imported.text(), List.of()), checked);
@@ -233,7 +263,9 @@ public record ImportRun(Console console) {
             console.err()
                     .print(DiagnosticReporter.render(
                             List.of(loaded), DiagnosticReporter.Format.text, console.messageScreen()));
-            input.unverifiedExcept(imported.secrets().keySet(), null)
+            Stream.concat(
+                            input.unverifiedExcept(imported.secrets().keySet(), null).stream(),
+                            imported.unverified().stream())
                     .forEach(part -> console.say("Warning: " + part.describe()));
             streams.omissions().forEach(omission -> console.say("Warning: " + omission));
             writeSecrets(SecretFiles.withoutCompiling(imported), secrets);
@@ -250,16 +282,17 @@ public record ImportRun(Console console) {
         List<ServerChange> changes =
                 new ImportComparison(compiler, Resources.reloads(), secretFiles).servers(servers, topology);
         Access.Operator operator = topology.backbone().access().operator();
-        List<UnverifiedPart> unverified =
-                input.unverifiedExcept(secretFiles.variables(), operator == null ? null : operator.include());
+        var unverified = new LinkedHashSet<>(
+                input.unverifiedExcept(secretFiles.variables(), operator == null ? null : operator.include()));
+        unverified.addAll(imported.unverified());
         List<String> streamDifferences = streams.findDifferences(topology.source());
         console.err()
                 .print(ImportText.render(
                         changes,
                         streamDifferences,
-                        unverified,
+                        List.copyOf(unverified),
                         input.assumedRelease(),
-                        servers,
+                        new DifferenceAdvice(servers, compareClustersAlone(servers, changes, version, compiler)),
                         imported,
                         secretFiles,
                         secrets,
@@ -268,7 +301,54 @@ public record ImportRun(Console console) {
                 && unverified.isEmpty()
                 && imported.accountDifferences().isEmpty()
                 && streamDifferences.isEmpty();
+        if (!isReproduced) {
+            explainRepetition(output, secrets);
+        }
         return isReproduced && imported.unreported().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
+    }
+
+    private void explainRepetition(String output, @Nullable String secrets) {
+        List<String> written = Stream.of(output.equals("-") ? null : output, secrets)
+                .filter(Objects::nonNull)
+                .toList();
+        if (!written.isEmpty()) {
+            console.say("");
+            console.say(
+                    "`import` overwrites nothing. To import again, remove " + Messages.quoteAll(written) + " first.");
+        }
+    }
+
+    /** Tries what {@code --cluster} would do for each cluster with changes, and returns those that remain by server. */
+    private static Map<String, Set<String>> compareClustersAlone(
+            List<ServerConf> servers,
+            List<ServerChange> changes,
+            @Nullable ServerVersion version,
+            ConfigCompiler compiler)
+            throws ConfException {
+        Set<String> changed = changes.stream()
+                .filter(change -> !change.settings().isEmpty())
+                .map(change -> change.name().text())
+                .collect(Collectors.toSet());
+        var remaining = new HashMap<String, Set<String>>();
+        for (List<ServerConf> members : Clusters.group(servers).values()) {
+            if (members.size() == servers.size()
+                    || members.stream().noneMatch(server -> changed.contains(server.name()))) {
+                continue;
+            }
+            TopologyImporter.Imported imported = TopologyImporter.importCluster(members, version, List.of());
+            CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, "topology", imported.text(), null);
+            ResolvedTopology topology = checked.topology();
+            if (!checked.failed() && topology != null) {
+                SecretFiles secrets = SecretFiles.of(imported, members, topology.backbone(), compiler);
+                Set<String> settings = new ImportComparison(compiler, Resources.reloads(), secrets)
+                        .servers(members, topology).stream()
+                                .flatMap(server -> server.settings().stream())
+                                .map(setting -> setting.change().name())
+                                .collect(Collectors.toSet());
+                members.forEach(server -> remaining.put(server.name(), settings));
+            }
+        }
+        return remaining;
     }
 
     /** Writes the secrets to a new directory, if one is given. */

@@ -124,11 +124,13 @@ final class ServerCandidates {
                     all.stream().filter(server -> !chosen.contains(server)).toList());
         }
         Set<String> chosenFiles = chosen.stream().map(ServerConf::file).collect(Collectors.toSet());
+        boolean isStandaloneChosen = chosen.stream().noneMatch(ServerConf::isClustered);
         var unverified = new LinkedHashSet<>(context.unverified());
         var unset = new TreeMap<String, Location>();
         for (ParsedServer server : parsed) {
             // The part that is unknown may be the name of the cluster.
-            if (chosenFiles.contains(server.conf().file()) || server.conf().cluster() == null) {
+            if (chosenFiles.contains(server.conf().file())
+                    || (server.conf().cluster() == null && !isStandaloneChosen)) {
                 unverified.addAll(server.unverified());
                 server.unsetVariables().forEach(unset::putIfAbsent);
             }
@@ -165,7 +167,10 @@ final class ServerCandidates {
         omitted.forEach(server -> context.addUnverified(
                 server.file(),
                 Messages.format("server `%s` belongs to no cluster, and was left out", server.name()),
-                "Import it separately, and select the cluster with `--cluster`."));
+                server.isClustered()
+                        ? "Set `cluster.name` in its configuration, or leave its file out, and import again."
+                        : "Import it into a topology of its own, with " + Messages.quote("--cluster " + server.name())
+                                + ", and the others with the name of their cluster, or without its file."));
     }
 
     /** Compiled configurations read their routes from a variable, whose value differs between clusters. */

@@ -62,7 +62,7 @@ public final class ImportCommand extends AbstractCommand {
     @Option(
             names = "--cluster",
             paramLabel = "NAME",
-            description = "Import only the servers and streams of this cluster.")
+            description = "Import only this cluster, or this standalone server.")
     private @Nullable String cluster;
 
     @Option(

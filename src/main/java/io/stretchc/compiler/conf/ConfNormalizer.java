@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.GatewayUrls;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.KnownVersions;
+import io.stretchc.release.SettingKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * name and one form, lists are sorted, and settings with their default value are dropped.
  *
  * <p>The <em>kind</em> of a block, such as {@code cluster} or {@code user}, determines which settings it can have.
+ * The {@link SettingKey} of a value determines whether it is a duration or a size.
  */
 public final class ConfNormalizer {
     /**
@@ -38,9 +40,6 @@ public final class ConfNormalizer {
     /** The values that mean the default to nats-server, by {@code kind.name}. */
     private static final Map<String, Set<String>> DEFAULTS =
             parseDefaults(PackagedText.readTable("release/defaults.txt"));
-
-    private static final Pattern DURATION_SETTING = Pattern.compile(
-            ".*(interval|deadline|duration|period|timeout|delay|wait|backoff|threshold|reconnect|expires)");
 
     /** Lists that may be written as a single string. */
     private static final Set<String> LIST_SETTINGS = Set.of("server_tags", "urls", "routes");
@@ -67,7 +66,7 @@ public final class ConfNormalizer {
 
     /** Normalizes the configuration of a server. */
     public static ConfBlock normalize(ConfBlock configuration) {
-        return normalizeBlock(configuration, "top");
+        return normalizeBlock(configuration, "top", SettingKey.ROOT);
     }
 
     /** Formats a duration in nanoseconds, as JetStream reports it, in its largest exact unit. */
@@ -80,7 +79,7 @@ public final class ConfNormalizer {
         return bytes > 0 && (bytes % 1_000_000 == 0 || bytes % (1 << 20) == 0);
     }
 
-    private static ConfBlock normalizeBlock(ConfBlock raw, String kind) {
+    private static ConfBlock normalizeBlock(ConfBlock raw, String kind, SettingKey key) {
         var block = new ConfBlock();
         boolean hasKnownNames = SYNONYMS.containsKey(kind) || KnownSettings.isBlockListed(kind);
         raw.forEach((written, value) -> {
@@ -96,7 +95,9 @@ public final class ConfNormalizer {
             }
             String name = SYNONYMS.getOrDefault(kind, Map.of())
                     .getOrDefault(lowerCase, KnownSettings.canonicalName(kind, lowerCase));
-            Object normalized = normalizeValue(value, kind, name);
+            Object normalized = key.hasUserKeys() && value instanceof String text
+                    ? trimEntry(text, key)
+                    : normalizeValue(value, kind, name, key.child(name));
             Set<String> defaults = DEFAULTS.get(kind + "." + name);
             if (normalized != null && (defaults == null || !defaults.contains(normalized.toString()))) {
                 block.put(name, normalized, raw.location(written));
@@ -149,42 +150,47 @@ public final class ConfNormalizer {
     }
 
     /** Returns null for a value that means the same as an absent setting. */
-    private static @Nullable Object normalizeValue(Object value, String kind, String name) {
+    private static @Nullable Object normalizeValue(Object value, String kind, String name, SettingKey key) {
         String inner = BLOCK_KINDS.getOrDefault(kind + "." + name, BLOCK_KINDS.getOrDefault(kind + ".*", ""));
         if (inner.equals("jetstream") || inner.equals("account_jetstream")) {
-            return normalizeJetStream(value, inner);
+            return normalizeJetStream(value, inner, key);
         }
         String innerOrUnknown = inner.isEmpty() ? "other " + name : inner;
         if (value instanceof ConfBlock nested) {
             return switch (inner) {
-                case "permissions" -> normalizePermissions(nested);
-                case "mappings" -> normalizeMappings(nested);
+                case "permissions" -> normalizePermissions(nested, key);
+                case "mappings" -> normalizeMappings(nested, key);
                 case "tls" -> normalizeTls(nested, kind);
-                default -> normalizeBlock(nested, innerOrUnknown);
+                default -> normalizeBlock(nested, innerOrUnknown, key);
             };
         }
         if (value instanceof List<?> list) {
             String itemKind = name.equals("urls") ? kind : innerOrUnknown;
-            return list.isEmpty() ? null : normalizeList(list, itemKind, name);
+            return list.isEmpty() ? null : normalizeList(list, itemKind, name, key);
         }
         if (name.equals("include")) {
             // The path is relative to the including file, which need not be that of the server.
             return value.toString().replaceAll("(?<=^|, )(\\.\\.?/)+", "");
         }
         if (LIST_SETTINGS.contains(name) && value instanceof String) {
-            return normalizeList(List.of(value), kind, name);
+            return normalizeList(List.of(value), kind, name, key);
         }
-        Object trimmed = value instanceof String text ? trimSetting(text, kind, name) : value;
-        Object scalar = DURATION_SETTING.matcher(name).matches() ? ConfNumbers.normalizeDuration(trimmed) : trimmed;
-        return kind.equals("jetstream") || kind.equals("account_jetstream")
-                ? ConfNumbers.parseStorageSize(scalar)
-                : scalar;
+        return ConfNumbers.normalize(value instanceof String text ? trimSetting(text, kind, name) : value, key);
+    }
+
+    /** In a block whose names users choose, a string is a JWT or their own text. */
+    private static String trimEntry(String text, SettingKey block) {
+        return block.path().equals("resolver_preload") ? trimJwt(text) : text;
+    }
+
+    private static String trimJwt(String jwt) {
+        return jwt.replaceFirst("[\\r\\n]++\\z", "");
     }
 
     /** Advertised addresses keep their white space: nats-server ignores it, but a reload compares it. */
     private static String trimSetting(String text, String kind, String name) {
-        if (kind.equals("other resolver_preload") || (name.equals("operator") && text.startsWith(JWT_PREFIX))) {
-            return text.replaceFirst("[\\r\\n]++\\z", "");
+        if (name.equals("operator") && text.startsWith(JWT_PREFIX)) {
+            return trimJwt(text);
         }
         return switch (kind + "." + name) {
             case "jetstream.unique_tag" -> trim(text).toLowerCase(Locale.ROOT);
@@ -193,10 +199,11 @@ public final class ConfNormalizer {
         };
     }
 
-    private static List<Object> normalizeList(List<?> list, String kind, String name) {
+    private static List<Object> normalizeList(List<?> list, String kind, String name, SettingKey key) {
+        SettingKey itemKey = key.item().orElse(key);
         var items = new ArrayList<Object>();
         for (Object item : list) {
-            Object normalized = item instanceof ConfBlock nested ? normalizeBlock(nested, kind) : item;
+            Object normalized = item instanceof ConfBlock nested ? normalizeBlock(nested, kind, itemKey) : item;
             if (normalized instanceof String text) {
                 normalized = switch (name) {
                     case "server_tags" -> trim(text).toLowerCase(Locale.ROOT);
@@ -211,7 +218,7 @@ public final class ConfNormalizer {
             }
             items.add(normalized);
         }
-        if (ORDERED_LISTS.contains(name)) {
+        if (ORDERED_LISTS.contains(name) || key.isListOfDurations()) {
             return items;
         }
         if (name.equals("gateways")) {
@@ -272,9 +279,9 @@ public final class ConfNormalizer {
     }
 
     /** JetStream of a server or account is a word, a boolean or a block. Returns null if it is disabled. */
-    private static @Nullable Object normalizeJetStream(Object value, String kind) {
+    private static @Nullable Object normalizeJetStream(Object value, String kind, SettingKey key) {
         if (value instanceof ConfBlock nested) {
-            ConfBlock normalized = normalizeBlock(nested, kind);
+            ConfBlock normalized = normalizeBlock(nested, kind, key);
             return Boolean.FALSE.equals(normalized.get("enabled")) ? null : normalized;
         }
         return switch (value.toString().toLowerCase(Locale.ROOT)) {
@@ -285,8 +292,8 @@ public final class ConfNormalizer {
     }
 
     /** A subject or a list of subjects is short for {@code allow}. */
-    private static ConfBlock normalizePermissions(ConfBlock raw) {
-        ConfBlock block = normalizeBlock(raw, "permissions");
+    private static ConfBlock normalizePermissions(ConfBlock raw, SettingKey key) {
+        ConfBlock block = normalizeBlock(raw, "permissions", key);
         for (String name : List.of("publish", "subscribe")) {
             Location location = block.location(name);
             Object value = block.remove(name);
@@ -316,13 +323,13 @@ public final class ConfNormalizer {
     /**
      * Turns each mapping into a sorted list of destinations, each with its weight unless that is 100, and its cluster.
      */
-    private static ConfBlock normalizeMappings(ConfBlock raw) {
+    private static ConfBlock normalizeMappings(ConfBlock raw, SettingKey key) {
         var block = new ConfBlock();
         raw.forEach((subject, value) -> {
             var destinations = new ArrayList<String>();
             for (Object destination : value instanceof List<?> list ? list : List.of(value)) {
                 if (destination instanceof ConfBlock nested) {
-                    ConfBlock normalized = normalizeBlock(nested, "mapping");
+                    ConfBlock normalized = normalizeBlock(nested, "mapping", key.child(subject));
                     String weight = String.valueOf(normalized.get("weight")).replace("%", "");
                     destinations.add(normalized.get("destination")
                             + (weight.equals("100") ? "" : " " + weight + "%")
@@ -338,7 +345,7 @@ public final class ConfNormalizer {
 
     /** Routes and gateways always verify their peer, so {@code verify} has no effect there. */
     static ConfBlock normalizeTls(ConfBlock raw, String parentKind) {
-        ConfBlock block = normalizeBlock(raw, "tls");
+        ConfBlock block = normalizeBlock(raw, "tls", SettingKey.TLS);
         if (parentKind.equals("cluster") || parentKind.equals("gateway")) {
             block.remove("verify");
         }

@@ -1,6 +1,10 @@
 package io.stretchc.compiler.conf;
 
 import io.stretchc.language.topology.Age;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Setting;
+import io.stretchc.release.KnownVersions;
+import io.stretchc.release.SettingKey;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -33,8 +37,43 @@ public final class ConfNumbers {
         return number;
     }
 
+    /**
+     * Gives a duration or a size one form. Any other value is returned unchanged, and so is one that nats-server refuses
+     * for this setting, which must not equal one that it accepts.
+     */
+    static Object normalize(Object value, SettingKey key) {
+        if (!(value instanceof String) && !(value instanceof Number)) {
+            return value;
+        }
+        if (key.isDuration()) {
+            return isAccepted(value, key, KnownVersions.newest()) ? normalizeDuration(value) : value;
+        }
+        Object size = parseStorageSize(value);
+        return !size.equals(value)
+                        && isAccepted(value, key, KnownVersions.newest())
+                        && isAccepted(size, key, KnownVersions.newest())
+                ? size
+                : value;
+    }
+
+    /**
+     * Returns a normalized value in a form that a version accepts for a setting. A duration becomes a number of seconds
+     * where the version takes no string, and where fractions are allowed, because older versions ignore a string there.
+     */
+    public static Object toAcceptedForm(Object value, SettingKey key, ServerVersion version) {
+        boolean needsSeconds = key.isDuration() && (!isAccepted(value, key, version) || isAccepted(0.5, key, version));
+        Object seconds = needsSeconds ? toSeconds(value) : value;
+        return isAccepted(seconds, key, version) ? seconds : value;
+    }
+
+    private static boolean isAccepted(Object scalar, SettingKey key, ServerVersion version) {
+        return key.accepts(
+                scalar instanceof String text ? new Setting.Text(text) : new Setting.Literal(scalar.toString()),
+                version);
+    }
+
     /** Parses a quoted JetStream size, in which {@code "10G"} counts by 1,024. Other values are returned unchanged. */
-    static Object parseStorageSize(Object value) {
+    private static Object parseStorageSize(Object value) {
         if (!(value instanceof String text) || !text.matches("\\d{1,9}[KMGT]")) {
             return value;
         }
@@ -55,7 +94,7 @@ public final class ConfNumbers {
     }
 
     /** Converts a duration to seconds, as a {@link Long} if that is exact. Other values are returned unchanged. */
-    public static Object toSeconds(Object value) {
+    static Object toSeconds(Object value) {
         Double nanos = value instanceof String text ? parseNanos(text) : null;
         if (nanos == null) {
             return value;

@@ -1,12 +1,10 @@
 package io.stretchc.compiler.conf;
 
 import io.stretchc.compiler.conf.ConfBlock.Location;
-import io.stretchc.release.KnownSettings;
-import io.stretchc.release.KnownVersions;
+import io.stretchc.release.SettingKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,28 +25,36 @@ public final class ConflictingSettings {
     /** Returns the conflicts in a configuration that is not normalized yet. */
     public static List<Conflict> find(ConfBlock configuration) {
         var conflicts = new ArrayList<Conflict>();
-        find(configuration, KnownSettings.TOP, conflicts);
+        find(configuration, SettingKey.ROOT, conflicts);
         return conflicts;
     }
 
-    private static void find(ConfBlock block, String kind, List<Conflict> conflicts) {
-        var writtenByName = new HashMap<String, String>();
+    private static void find(Object value, SettingKey key, List<Conflict> conflicts) {
+        if (value instanceof List<?> list) {
+            key.item().ifPresent(itemKey -> list.forEach(item -> find(item, itemKey, conflicts)));
+        } else if (value instanceof ConfBlock block) {
+            if (!key.hasUserKeys()) {
+                findInBlock(block, key, conflicts);
+            }
+            block.forEach((written, inner) -> find(inner, key.child(written), conflicts));
+        }
+    }
+
+    private static void findInBlock(ConfBlock block, SettingKey key, List<Conflict> conflicts) {
+        var writtenByPath = new HashMap<String, String>();
         block.forEach((written, value) -> {
-            String name = KnownSettings.canonicalName(kind, written.toLowerCase(Locale.ROOT));
-            if (!KnownSettings.has(kind, name, KnownVersions.newest()) || Fingerprints.isSetting(written, value)) {
+            SettingKey setting = key.child(written);
+            if (setting.type() == null || Fingerprints.isSetting(written, value)) {
                 return;
             }
-            String other = writtenByName.put(name, written);
+            String other = writtenByPath.put(setting.path(), written);
             if (other != null && !value.equals(block.get(other))) {
                 conflicts.add(new Conflict(other, written, block.location(written)));
             }
-            if (value instanceof ConfBlock inner && KnownSettings.isBlockListed(name)) {
-                find(inner, name, conflicts);
-            }
         });
         for (List<String> names : ADDRESS_AND_PORT) {
-            String address = writtenByName.get(names.get(0));
-            String port = writtenByName.get(names.get(1));
+            String address = writtenByPath.get(key.child(names.get(0)).path());
+            String port = writtenByPath.get(key.child(names.get(1)).path());
             if (address != null && port != null && !(":" + block.get(address)).endsWith(":" + block.get(port))) {
                 conflicts.add(new Conflict(address, port, block.location(port)));
             }

@@ -2,6 +2,7 @@ package io.stretchc.render.topology;
 
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.importer.DifferenceAdvice;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
@@ -16,15 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the report of {@code import}: what the operator must complete, and which settings the topology changes. */
 public final class ImportText {
-    /** A value that is, or ends in, a reference to an environment variable. */
-    private static final Pattern VARIABLE_REFERENCE = Pattern.compile("(.*:)?[$]\\w+");
-
     private final Screen screen;
     private final TextLines text = new TextLines();
 
@@ -32,8 +29,8 @@ public final class ImportText {
         this.screen = screen;
     }
 
-    /** A changed setting, with its position in the configuration of each server that has this change. */
-    private record Difference(SettingChange change, List<String> positions) {}
+    /** A changed setting, with the servers that have this change, and its position in the configuration of each. */
+    private record Difference(SettingChange change, List<String> servers, List<String> positions) {}
 
     /**
      * Renders the report.
@@ -50,11 +47,12 @@ public final class ImportText {
             List<String> streamDifferences,
             List<UnverifiedPart> unverified,
             @Nullable String assumedRelease,
-            List<ServerConf> servers,
+            DifferenceAdvice advice,
             TopologyImporter.Imported imported,
             SecretFiles secrets,
             @Nullable String secretsDirectory,
             Screen screen) {
+        List<ServerConf> servers = advice.servers();
         var report = new ImportText(screen);
         report.addTable(
                 "Servers do not report these settings. Add the ones that you use to the topology:",
@@ -65,7 +63,7 @@ public final class ImportText {
         report.addVariables(secrets, secretsDirectory);
         String source = imported.unreported().isEmpty() ? "the imported files" : "the reported settings";
         Collection<Difference> differences = findDifferences(changes, servers);
-        report.addDifferences(differences, source, servers.size());
+        report.addDifferences(differences, source, advice);
         report.addUnverified(unverified);
         report.addStreamDifferences(streamDifferences);
         if (differences.isEmpty()
@@ -175,7 +173,7 @@ public final class ImportText {
         text.add("\n" + introduction + "\n\n" + table.render(""));
     }
 
-    private void addDifferences(Collection<Difference> differences, String source, int serverCount) {
+    private void addDifferences(Collection<Difference> differences, String source, DifferenceAdvice advice) {
         if (differences.isEmpty()) {
             return;
         }
@@ -189,7 +187,7 @@ public final class ImportText {
                     Messages.sanitizeSentence(difference.positions().get(0)),
                     difference.change().describe(),
                     others);
-            text.addLine("    fix: %s", suggestFix(difference, serverCount));
+            text.addLine("    fix: %s", advice.suggestFix(difference.change(), difference.servers()));
         }
     }
 
@@ -200,7 +198,8 @@ public final class ImportText {
             for (ServerChange.ClassifiedChange setting : server.settings()) {
                 SettingChange change = setting.change();
                 Difference difference = byDescription.computeIfAbsent(
-                        change.describe(), unused -> new Difference(change, new ArrayList<>()));
+                        change.describe(), unused -> new Difference(change, new ArrayList<>(), new ArrayList<>()));
+                difference.servers().add(server.name().text());
                 difference.positions().add(findPosition(servers, server.name().text(), change.name()));
             }
         }
@@ -215,58 +214,5 @@ public final class ImportText {
                 .map(Object::toString)
                 .findFirst()
                 .orElse(serverName);
-    }
-
-    /** Says what the operator can do about a setting that the topology does not reproduce. */
-    private static String suggestFix(Difference difference, int serverCount) {
-        SettingChange change = difference.change();
-        if (isChangeOf(change, "cluster.name", SettingChange.How.ADDED)) {
-            return "Set `cluster.name` to the name that you want. Without one, nats-server generates a name.";
-        }
-        if (isChangeOf(change, "cluster.listen", SettingChange.How.ADDED)) {
-            return "No action needed. The compiled configuration also listens for routes, so that you can add servers later.";
-        }
-        if (isChangeOf(change, "cluster.routes", SettingChange.How.CHANGED)) {
-            return "No action needed if the old routes reach all servers. The compiled configuration lists each server.";
-        }
-        if (isChangeOf(change, "cluster.routes", SettingChange.How.ADDED)) {
-            return "No action needed, unless the server is started with `--routes`: remove that option, because the compiled configuration lists each server.";
-        }
-        if (change.name().startsWith("gateway.gateways")
-                && difference.positions().size() < serverCount) {
-            return "Restart these servers with the compiled configurations. A topology gives all servers of a cluster the same gateways, and a reload cannot change them.";
-        }
-        if (VARIABLE_REFERENCE.matcher(change.before()).matches()) {
-            return "Set this environment variable, and import again. The topology needs its value.";
-        }
-        String topLevelKey = change.name().replaceFirst("\\..*", "");
-        return switch (topLevelKey) {
-            case "operator", "resolver", "resolver_preload", "resolver_tls", "include", "system_account" ->
-                "Move the setting to the file that `operator.include` names.";
-            case "accounts", "authorization", "no_auth_user" ->
-                difference.positions().size() < serverCount
-                        ? "Declare what all servers should have. A topology has one set of accounts."
-                        : "Keep all accounts in a separate file, and name it in `operator.include`.";
-            case "cluster", "tls", "gateway", "leafnodes", "websocket" ->
-                suggestFixForClusterWideSetting(difference, serverCount);
-            default ->
-                change.how() == SettingChange.How.REMOVED
-                        ? "Check the value and `--server-version`: a value of the wrong type, such as a size in quotes, and a setting that this version does not support are omitted."
-                        : "Set the value that you want in the topology.";
-        };
-    }
-
-    private static String suggestFixForClusterWideSetting(Difference difference, int serverCount) {
-        if (difference.positions().size() < serverCount) {
-            return "Use one value on all servers. A topology sets it for the entire cluster.";
-        }
-        if (serverCount == 1 && difference.change().name().startsWith("cluster")) {
-            return "Import the files of all servers together; a single server is compiled without a cluster. If they share one file, copy it for each server and set `server_name`.";
-        }
-        return "A topology cannot declare this setting.";
-    }
-
-    private static boolean isChangeOf(SettingChange change, String setting, SettingChange.How kind) {
-        return change.name().equals(setting) && change.how() == kind;
     }
 }
