@@ -48,6 +48,8 @@
     <nullaway.jspecify.mode>false</nullaway.jspecify.mode>
     <!-- Most of the time of a compilation; ./stretchc and -Pdist do without. -->
     <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify.mode} -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec -Xep:NullAway:ERROR -Xep:InlineMeSuggester:OFF -Xep:SystemOut:ERROR -Xep:DefaultCharset:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:UnusedVariable:ERROR -Xep:ReferenceEquality:ERROR -Xep:EqualsGetClass:ERROR</compiler.checks>
+    <!-- ./stretchc builds in another directory. The program is target/stretchc.jar in any case. -->
+    <build.output>target</build.output>
     <!-- -Dgolden=write rewrites the expected outputs of golden tests. -->
     <golden/>
   </properties>
@@ -125,6 +127,22 @@
       <version>4.18</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>1.28.0</version>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>2.22.0</version>
+    </dependency>
+    <dependency>
+      <!-- Of the line of Bouncy Castle that jnats brings. Two lines would have the same classes. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-lts8on</artifactId>
+      <version>2.73.12</version>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -177,6 +195,7 @@
   </dependencies>
 
   <build>
+    <directory>${project.basedir}/${build.output}</directory>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -370,8 +389,8 @@
             </goals>
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <outputFile>${project.build.directory}/stretchc.jar</outputFile>
-              <!-- Most of Bouncy Castle is not reachable: only the signer of nkeys is. -->
+              <outputFile>${project.build.directory}/shaded.jar</outputFile>
+              <!-- Most of Bouncy Castle is not reachable: only the signer of nkeys and the PEM parser are. -->
               <minimizeJar>true</minimizeJar>
               <filters>
                 <filter>
@@ -409,6 +428,26 @@
                   </manifestEntries>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Renames the finished jar, so that neither a launch nor a running command reads one that is being written. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>publish</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <move file="${project.build.directory}/shaded.jar" tofile="${project.basedir}/target/stretchc.jar"/>
+              </target>
             </configuration>
           </execution>
         </executions>
