@@ -23,15 +23,25 @@ class TopologyEncodingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void unicodeIsReadWithOrWithoutAByteOrderMark(String encoding) throws IOException {
+    void unicodeIsReadByItsByteOrderMark(String encoding) throws IOException {
         Path original = Files.writeString(directory.resolve("original.yaml"), TEXT);
-        for (String text : List.of(TEXT.replace("\n", "\r"), "\uFEFF" + TEXT.replace("\n", "\r\n"))) {
+        for (String lineEnd : List.of("\r", "\r\n")) {
+            String text = "\uFEFF" + TEXT.replace("\n", lineEnd);
             Path saved = Files.write(directory.resolve("saved.yaml"), text.getBytes(Charset.forName(encoding)));
 
             Invocation diff = Invocation.of("diff", original.toString(), saved.toString(), "--exit-code");
 
             assertThat(diff.exit()).as(diff.err()).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aMissingByteOrderMarkIsNamed(String encoding) throws IOException {
+        Path saved = Files.write(directory.resolve("saved.yaml"), TEXT.getBytes(Charset.forName(encoding)));
+
+        assertThat(Invocation.of("validate", saved.toString()).out())
+                .contains("error FS101", "UTF-16 or UTF-32 without a byte-order mark");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.InputLimit;
 import io.stretchc.importer.deployment.InputFiles;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.system.UnicodeText;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,8 +27,6 @@ final class LocalFiles implements InputFiles {
 
     /** In a copy of a mounted ConfigMap, the visible files are links into a directory whose name starts with two dots. */
     private static final String KUBELET_COPY = "(.*/)?\\.\\.\\d[^/]*/.*";
-
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** The texts of the files that other files refer to, by their absolute paths. */
     private final Map<URI, String> referenced = new HashMap<>();
@@ -90,20 +89,18 @@ final class LocalFiles implements InputFiles {
         } catch (InputFile.UnreadableException e) {
             throw new ConfException(file, "cannot read the file: " + e.reason());
         }
-        int firstTwoBytes = bytes.length < 2 ? -1 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-        boolean hasUtf16Mark = firstTwoBytes == 0xfeff || firstTwoBytes == 0xfffe;
-        String text = new String(bytes, hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        UnicodeText content = UnicodeText.decode(bytes);
         if (file.matches("(?i).*\\.(ya?ml|env)")) {
-            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+            return content.text();
         }
         // Windows editors write these encodings, and nats-server cannot read them (2.9 to 2.15).
-        if (hasUtf16Mark || (bytes.length >= 2 && (bytes[0] == 0) != (bytes[1] == 0))) {
-            throw unsupportedEncoding(file, "UTF-16");
+        if (content.lacksByteOrderMark() || !content.encoding().equals(StandardCharsets.UTF_8)) {
+            throw unsupportedEncoding(file, content.encoding().name().startsWith("UTF-32") ? "UTF-32" : "UTF-16");
         }
-        if (text.startsWith(BYTE_ORDER_MARK)) {
+        if (content.hasByteOrderMark()) {
             throw unsupportedEncoding(file, "UTF-8 with a byte-order mark (BOM)");
         }
-        return text;
+        return content.text();
     }
 
     private static ConfException unsupportedEncoding(String file, String encoding) {

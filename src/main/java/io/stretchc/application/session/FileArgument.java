@@ -3,6 +3,7 @@ package io.stretchc.application.session;
 import io.stretchc.importer.InputKind;
 import io.stretchc.importer.InputKindDetector;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.system.UnicodeText;
 import io.stretchc.platform.text.Messages;
 import java.io.File;
 import java.io.IOException;
@@ -43,8 +44,7 @@ public final class FileArgument {
 
     private static String readStart(String name) {
         try (InputStream in = InputFile.open(name)) {
-            byte[] bytes = in.readNBytes(MAX_DETECTION_BYTES);
-            return SourceText.withoutByteOrderMark(new String(bytes, SourceText.detectEncoding(bytes)));
+            return UnicodeText.decode(in.readNBytes(MAX_DETECTION_BYTES)).text();
         } catch (IOException e) {
             return ""; // The reader of the file reports the error.
         }

@@ -5,14 +5,10 @@ import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Span;
 import io.stretchc.language.syntax.YamlReader;
 import io.stretchc.platform.system.InputFile;
+import io.stretchc.platform.system.UnicodeText;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,37 +54,13 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
         if (bytes.length > MAX_BYTES) {
             return new SourceText(name, null, YamlReader.tooLarge(name).diagnostics());
         }
-        try {
-            String text = detectEncoding(bytes)
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-            return new SourceText(name, withoutByteOrderMark(text), List.of());
-        } catch (CharacterCodingException e) {
-            return unreadable(name, "it is not UTF-8 text", "Save it as UTF-8.");
+        UnicodeText content = UnicodeText.decode(bytes);
+        if (content.lacksByteOrderMark()) {
+            return unreadable(name, "it seems to be UTF-16 or UTF-32 without a byte-order mark", "Save it as UTF-8.");
         }
-    }
-
-    /**
-     * Detects UTF-16, which Windows PowerShell writes, and UTF-32 as YAML specifies: by the byte order mark, or by the
-     * zeros in the first character.
-     */
-    static Charset detectEncoding(byte[] bytes) {
-        String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
-        if (start.matches("0000feff|000000..")) {
-            return Charset.forName("UTF-32BE");
-        }
-        if (start.matches("fffe0000|..000000")) {
-            return Charset.forName("UTF-32LE");
-        }
-        if (start.matches("(feff|00..).*")) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return start.matches("(fffe|..00).*") ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
-    }
-
-    static String withoutByteOrderMark(String text) {
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        return content.isWellFormed()
+                ? new SourceText(name, content.text(), List.of())
+                : unreadable(name, "it is not UTF-8 text", "Save it as UTF-8.");
     }
 
     private static SourceText unreadable(String name, String reason, String remedy) {
