@@ -384,6 +384,7 @@ class ArchitectureTest {
         "com.networknt.., language.schema",
         "org.yaml.., language.syntax importer.deployment",
         "com.github.difflib.., render",
+        "org.apache.commons.compress.., backups.archive",
         "java.net.http.., binary",
         "io.nats.., nats lab.nats"
     })

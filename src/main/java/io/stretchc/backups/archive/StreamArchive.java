@@ -49,11 +49,9 @@ public final class StreamArchive {
                 return readMessageList(new DataInputStream(archive));
             }
             archive.unread(magic);
-            return new TarReader(new DataInputStream(archive)).readToEnd();
+            return TarReader.readToEnd(archive);
         } catch (EOFException e) {
             throw new DamagedArchiveException(ArchiveDamage.TRUNCATED);
-        } catch (NumberFormatException e) {
-            throw DamagedArchiveException.malformed();
         }
     }
 

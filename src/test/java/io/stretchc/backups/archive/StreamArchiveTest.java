@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 
 /** Uses archives written by nats-server 2.12.15 and 2.15.1. */
@@ -121,6 +124,59 @@ final class StreamArchiveTest {
                 .isInstanceOfSatisfying(
                         DamagedArchiveException.class,
                         e -> assertThat(e.damage()).isEqualTo(ArchiveDamage.MALFORMED));
+    }
+
+    /** The S2 stream around it is intact, as when a server stops writing. */
+    @Test
+    void tarThatEndsEarlyIsTruncated() throws Exception {
+        byte[] tar = decompress(readFixture("tar.s2"));
+        for (int length = 128; length < tar.length; length += 128) {
+            assertDamage(Arrays.copyOf(tar, length), ArchiveDamage.TRUNCATED);
+        }
+    }
+
+    @Test
+    void tarWithAChangedHeaderIsMalformed() {
+        byte[] tar = Arrays.copyOf(tarEntry("meta.inf", "{}"), 2048);
+        tar[0] = 'x';
+
+        assertDamage(tar, ArchiveDamage.MALFORMED);
+    }
+
+    @Test
+    void tarWithAnOversizedPaxHeaderIsMalformed() throws Exception {
+        var tar = new ByteArrayOutputStream();
+        try (var out = new TarArchiveOutputStream(tar)) {
+            var entry = new TarArchiveEntry("meta.inf");
+            entry.addPaxHeader("comment", "x".repeat(2 << 20));
+            out.putArchiveEntry(entry);
+            out.closeArchiveEntry();
+        }
+
+        assertDamage(tar.toByteArray(), ArchiveDamage.MALFORMED);
+    }
+
+    @Test
+    void consumerWithALongNameIsFound() throws Exception {
+        String name = "ü".repeat(120);
+        var tar = new ByteArrayOutputStream();
+        try (var out = new TarArchiveOutputStream(tar, "UTF-8")) {
+            out.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            for (String path : List.of("meta.inf", "obs/" + name + "/o.dat")) {
+                out.putArchiveEntry(new TarArchiveEntry(path));
+                out.closeArchiveEntry();
+            }
+        }
+
+        assertThat(check(uncompressedS2(tar.toByteArray())).consumers()).containsExactly(name);
+    }
+
+    private static void assertDamage(byte[] tar, ArchiveDamage expected) {
+        assertThatThrownBy(() -> check(uncompressedS2(tar)))
+                .as("%d bytes", tar.length)
+                .isInstanceOfSatisfying(
+                        DamagedArchiveException.class,
+                        e -> assertThat(e.damage()).isEqualTo(expected));
     }
 
     private static byte[] decompress(byte[] all) throws IOException, DamagedArchiveException {
