@@ -1,26 +1,19 @@
 package io.stretchc.nats;
 
 import io.stretchc.language.diag.FailureReason;
-import java.io.ByteArrayInputStream;
+import io.stretchc.platform.tls.PemText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.DERNull;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.sec.ECPrivateKey;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemReader;
 
 /** Parses certificates, and keys in the formats of openssl: PKCS#8, PKCS#1 (RSA) and SEC 1 (EC). */
 final class Pem {
@@ -70,12 +63,9 @@ final class Pem {
 
     /** Parses all certificates of a file, in order. */
     static List<Certificate> parseCertificates(String text) throws GeneralSecurityException {
-        CertificateFactory factory = CertificateFactory.getInstance("X.509");
         var all = new ArrayList<Certificate>();
-        for (PemObject block : parseBlocks(text)) {
-            if (block.getType().endsWith("CERTIFICATE")) {
-                all.add(factory.generateCertificate(new ByteArrayInputStream(block.getContent())));
-            }
+        for (PemObject block : parseIntact(text).blocksOf("CERTIFICATE")) {
+            all.add(PemText.toCertificate(block));
         }
         if (all.isEmpty()) {
             throw new InvalidPemException(Defect.NO_CERTIFICATE);
@@ -83,51 +73,31 @@ final class Pem {
         return all;
     }
 
-    /** Parses the private key of a file, which may also contain certificates and curve parameters. */
+    /** Parses the private key of a file. The parser gets only that block, because it rejects types that it does not know. */
     static PrivateKey parsePrivateKey(String text) throws GeneralSecurityException {
-        PemObject block = parseBlocks(text).stream()
-                .filter(b -> b.getType().endsWith("PRIVATE KEY"))
+        PemObject block = parseIntact(text).blocksOf("PRIVATE KEY").stream()
                 .findFirst()
                 .orElseThrow(() -> new InvalidPemException(Defect.NO_PRIVATE_KEY));
         if (block.getType().startsWith("ENCRYPTED") || !block.getHeaders().isEmpty()) {
             throw new InvalidPemException(Defect.ENCRYPTED_KEY);
         }
-        try {
-            PrivateKeyInfo key = toPkcs8(block.getType(), block.getContent());
-            ASN1ObjectIdentifier type = key.getPrivateKeyAlgorithm().getAlgorithm();
-            boolean isEllipticCurve =
-                    type.equals(X9ObjectIdentifiers.id_ecPublicKey); // Java finds the other algorithms by their OID
-            return KeyFactory.getInstance(isEllipticCurve ? "EC" : type.getId())
-                    .generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
-        } catch (GeneralSecurityException | IOException | RuntimeException e) {
+        try (var parser = new PEMParser(new StringReader(PemText.format(block.getType(), block.getContent())))) {
+            Object key = parser.readObject();
+            return new JcaPEMKeyConverter()
+                    .getPrivateKey(
+                            key instanceof PEMKeyPair pair
+                                    ? pair.getPrivateKeyInfo()
+                                    : PrivateKeyInfo.getInstance(key));
+        } catch (IOException | RuntimeException e) {
             throw new InvalidPemException(Defect.UNREADABLE_KEY, e);
         }
     }
 
-    /** Converts a key to PKCS#8, the only format that Java reads. */
-    private static PrivateKeyInfo toPkcs8(String type, byte[] key) throws IOException {
-        return switch (type) {
-            case "RSA PRIVATE KEY" ->
-                new PrivateKeyInfo(new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE), key);
-            case "EC PRIVATE KEY" ->
-                new PrivateKeyInfo(
-                        new AlgorithmIdentifier(
-                                X9ObjectIdentifiers.id_ecPublicKey,
-                                ECPrivateKey.getInstance(key).getParametersObject()),
-                        key);
-            default -> PrivateKeyInfo.getInstance(key);
-        };
-    }
-
-    private static List<PemObject> parseBlocks(String text) throws GeneralSecurityException {
-        var blocks = new ArrayList<PemObject>();
-        try (var reader = new PemReader(new StringReader(text))) {
-            for (PemObject b = reader.readPemObject(); b != null; b = reader.readPemObject()) {
-                blocks.add(b);
-            }
-            return blocks;
-        } catch (IOException | RuntimeException e) {
-            throw new InvalidPemException(Defect.TRUNCATED, e);
+    private static PemText parseIntact(String text) throws InvalidPemException {
+        PemText pem = PemText.parse(text);
+        if (pem.hasDamagedBlock()) {
+            throw new InvalidPemException(Defect.TRUNCATED);
         }
+        return pem;
     }
 }

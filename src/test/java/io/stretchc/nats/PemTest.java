@@ -3,6 +3,8 @@ package io.stretchc.nats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.platform.tls.CertificateSummary;
+import io.stretchc.platform.tls.PemText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +61,24 @@ final class PemTest {
         String one = Files.readString(directory.resolve("crt"));
 
         assertThat(Pem.parseCertificates("text before\n" + one + one)).hasSize(2);
+    }
+
+    @Test
+    void otherAndDamagedBlocksDoNotHideAKeyOrACertificate() throws Exception {
+        openssl(
+                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=x -keyout key -out crt");
+        String key = Files.readString(directory.resolve("key"));
+        String certificate = Files.readString(directory.resolve("crt"));
+        String damaged = "-----BEGIN CERTIFICATE-----\n!\n-----END CERTIFICATE-----\n";
+
+        assertThat(Pem.parsePrivateKey(PemText.format("DH PARAMETERS", new byte[3]) + certificate + key)
+                        .getAlgorithm())
+                .isEqualTo("EC");
+        assertThat(PemText.format(
+                        "CERTIFICATE", Pem.parseCertificates(certificate).get(0).getEncoded()))
+                .isEqualTo(certificate);
+        assertThat(CertificateSummary.findAll(key + damaged + certificate.replace("\n", "\r\n") + "-----BEGIN X-----"))
+                .hasSize(1);
     }
 
     @Test

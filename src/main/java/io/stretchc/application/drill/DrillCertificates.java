@@ -3,6 +3,7 @@ package io.stretchc.application.drill;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.system.OwnerOnly;
+import io.stretchc.platform.tls.PemText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.security.Key;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 
 /**
@@ -83,7 +83,6 @@ record DrillCertificates(Path directory) {
     }
 
     private static void writePem(Path file, String label, byte[] content) throws IOException {
-        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-        Files.writeString(file, "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n");
+        Files.writeString(file, PemText.format(label, content));
     }
 }

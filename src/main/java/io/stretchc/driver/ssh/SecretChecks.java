@@ -11,17 +11,16 @@ import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.platform.tls.CertificateNames;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
+import io.stretchc.platform.tls.PemText;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /** Checks that a revision has all its variables and files, and that its certificates fit the host. */
 record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
@@ -215,11 +214,13 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
 
     /** The validity is checked by the host's clock. */
     private Optional<String> findDefect(String pem, boolean needsName) {
+        List<PemObject> blocks = PemText.parse(pem).blocksOf("CERTIFICATE");
+        if (blocks.isEmpty()) {
+            return Optional.of("cannot be parsed");
+        }
         X509Certificate certificate;
         try {
-            String first = pem.substring(Math.max(0, pem.indexOf("-----BEGIN CERTIFICATE-----")));
-            certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(first.getBytes(StandardCharsets.UTF_8)));
+            certificate = PemText.toCertificate(blocks.get(0));
         } catch (CertificateException e) {
             return Optional.of("cannot be parsed");
         }

@@ -1,18 +1,14 @@
 package io.stretchc.platform.tls;
 
 import io.stretchc.platform.hash.Sha256;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /**
  * What a reviewer needs to know about a certificate. All of it is public.
@@ -20,9 +16,6 @@ import java.util.regex.Pattern;
  * @param fingerprint the SHA-256 of its encoding, in hexadecimal
  */
 public record CertificateSummary(String issuer, Instant expiry, String fingerprint) {
-    private static final Pattern PEM_BLOCK =
-            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
-
     public static CertificateSummary of(X509Certificate certificate) throws CertificateEncodingException {
         MessageDigest digest = Sha256.newDigest();
         digest.update(certificate.getEncoded());
@@ -41,19 +34,14 @@ public record CertificateSummary(String issuer, Instant expiry, String fingerpri
 
     /** Like {@link #findAll}, but returns the whole certificates. */
     public static List<X509Certificate> parseAll(String text) {
-        return PEM_BLOCK
-                .matcher(text)
-                .results()
-                .map(MatchResult::group)
+        return PemText.parse(text).blocksOf("CERTIFICATE").stream()
                 .flatMap(block -> parse(block).stream())
                 .toList();
     }
 
-    private static Optional<X509Certificate> parse(String block) {
+    private static Optional<X509Certificate> parse(PemObject block) {
         try {
-            var input = new ByteArrayInputStream(block.getBytes(StandardCharsets.UTF_8));
-            return Optional.of(
-                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(input));
+            return Optional.of(PemText.toCertificate(block));
         } catch (CertificateException e) {
             return Optional.empty();
         }
