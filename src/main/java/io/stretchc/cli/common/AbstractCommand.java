@@ -53,6 +53,7 @@ public abstract class AbstractCommand implements Callable<Integer> {
 
     private ExitCode runAndReportErrors(Console console) {
         try {
+            PathArguments.rejectUrls(spec.commandLine().getParseResult(), console.environment());
             return run(console);
         } catch (UsageException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
