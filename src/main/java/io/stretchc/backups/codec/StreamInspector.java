@@ -6,6 +6,8 @@ import io.stretchc.backups.manifest.BackupManifest.Consumer;
 import io.stretchc.backups.manifest.BackupManifest.Position;
 import io.stretchc.backups.manifest.BackupManifest.State;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.JetStreamList;
 import io.stretchc.cluster.observe.JetStreamList.ListingException;
 import io.stretchc.cluster.observe.QueryFault;
@@ -72,6 +74,15 @@ public record StreamInspector(ClusterQuery account) {
                 current,
                 state.path("consumer_count").asInt(),
                 state + "\n" + answer.path("config")));
+    }
+
+    /** Returns whether the cluster answers that it has no such stream. Any other error, or no answer, proves nothing. */
+    public boolean isNotFound(String stream) throws QueryFault {
+        JsonNode answer = account.ask("$JS.API.STREAM.INFO." + stream, "", REQUEST_TIMEOUT)
+                .tree();
+        return JetStreamApiError.from(answer)
+                .filter(error -> error.is(ErrorCode.STREAM_NOT_FOUND))
+                .isPresent();
     }
 
     /** Reads a stream and its consumers; empty if its leader does not respond, or the consumers cannot be listed. */

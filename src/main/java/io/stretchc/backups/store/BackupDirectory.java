@@ -96,6 +96,19 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
         AtomicFile.delete(partialDirectory(account, stream));
     }
 
+    /** Deletes the backup of a stream. It is first moved away, so that an interruption leaves no part of it in place. */
+    void delete(String account, String stream) throws BackupException {
+        Path backup = backupOf(account, stream).directory();
+        try {
+            Path staging = createStaging(account, stream);
+            AtomicFile.rename(backup, staging.resolve(PREVIOUS));
+            AtomicFile.delete(partialDirectory(account, stream));
+        } catch (IOException e) {
+            throw new BackupException(
+                    "cannot delete the backup " + Messages.quote(backup) + "\n\nCheck its permissions.");
+        }
+    }
+
     private Path partialDirectory(String account, String stream) {
         return root.resolve(PARTIAL).resolve(DirectoryName.encode(account)).resolve(DirectoryName.encode(stream));
     }

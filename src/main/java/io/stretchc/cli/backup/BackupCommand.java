@@ -1,5 +1,6 @@
 package io.stretchc.cli.backup;
 
+import io.stretchc.application.backup.BackupPruning;
 import io.stretchc.application.backup.BackupRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -59,6 +60,12 @@ public final class BackupCommand extends AbstractCommand {
     private List<String> streams = List.of();
 
     @Option(
+            names = "--prune",
+            description =
+                    "Delete the backups in DIR of streams that no longer exist and that the topology does not declare.")
+    private boolean prune;
+
+    @Option(
             names = "--parallel",
             paramLabel = "N",
             description = "Number of streams to transfer in parallel, 1 to 16 (default: 2).")
@@ -89,6 +96,9 @@ public final class BackupCommand extends AbstractCommand {
             throw new UsageException("`--parallel` times `--window` must not exceed " + MAX_MEGABYTES_IN_FLIGHT
                     + "\n\nTheir product is the number of megabytes buffered in memory.");
         }
+        if (prune && (topologyFile == null || !streams.isEmpty())) {
+            throw new UsageException("`--prune` needs a topology, and cannot be used with `--stream`");
+        }
         ResolvedTopology topology = readOptionalTopology(console, topologyFile);
         ClusterConnectionSettings credentials = connectionOptions.connection().findCredentials(console, topology);
         ClusterSnapshot snapshot;
@@ -100,6 +110,9 @@ public final class BackupCommand extends AbstractCommand {
                     console, backupDirectory, parallelism, chunkKilobytes * 1024, windowMegabytes * 1024 * 1024);
             BackupView view = run.backUp(snapshot, connections, accounts, streams);
             format.print(console, view::renderJson, screen -> view.renderText());
+            if (prune && topology != null) {
+                new BackupPruning(console, topology, snapshot, connections).prune(backupDirectory, accounts);
+            }
             return view.isComplete() ? ExitCode.OK : ExitCode.DIFFERENT;
         }
     }
