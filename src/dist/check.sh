@@ -58,6 +58,7 @@ echo "portable: $("$work"/portable/stretchc-*/stretchc --version)"
 clean image
 tar -xzf "$(blob "$program")" -C "$work/image"
 try image /usr/bin/stretchc
+inside 'restic version && curl --version >/dev/null && grep -q CERTIFICATE /etc/ssl/certs/ca-certificates.crt'
 
 clean archive
 mkdir -p "$work/archive/opt"

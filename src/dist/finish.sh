@@ -25,10 +25,15 @@ add_blob() {
   mv "$1" "$image/blobs/sha256/$sum"
 }
 
-# The image has two layers: Debian's shell, C library and kubectl, and the content of our Debian package.
+# The image has two layers: Debian's shell, C library, kubectl and the programs of stretchc-backup.sh, and the content
+# of our Debian package.
 build_image() {
   mkdir -p "$image/blobs/sha256"
-  mmdebstrap --quiet --variant=extract --include=base-files,dash,coreutils,libc-bin,kubectl stable "$work/base.tar"
+  # shellcheck disable=SC2016
+  mmdebstrap --quiet --variant=extract --include=base-files,dash,coreutils,libc-bin,kubectl \
+    --include=restic,curl,grep,ca-certificates \
+    --extract-hook='cat "$1"/usr/share/ca-certificates/mozilla/*.crt >"$1/etc/ssl/certs/ca-certificates.crt"' \
+    stable "$work/base.tar"
   dpkg-deb --fsys-tarfile "$dist"/*.deb >"$work/program.tar"
   ids="\"sha256:$(digest "$work/base.tar")\",\"sha256:$(digest "$work/program.tar")\""
   gzip -9n "$work/base.tar" "$work/program.tar"

@@ -163,6 +163,17 @@ final class KubernetesCluster implements AutoCloseable {
         control(List.of("image", "nats:" + version + "-alpine", root.toString(), "nats-server"), "");
     }
 
+    /** Imports an image with BusyBox and the files below a directory. */
+    void addImage(String name, Path root) {
+        control(List.of("image", name, root.toString()), "");
+    }
+
+    /** Lets a group write to the volume of a claim. {@code fsGroup} does that for the volumes of a real provider. */
+    void grantVolume(String namespace, String claim, int group) {
+        String uid = kubectl("--namespace=" + namespace, "get", "pvc", claim, "--output=jsonpath={.metadata.uid}");
+        run(List.of("install", "-d", "-m", "2770", "-g", String.valueOf(group), directory + "/volumes/" + uid), "");
+    }
+
     /** Runs {@code helm upgrade --install}, as a user or a GitOps controller does. */
     void installRelease(String release, String namespace, Path values, String... options) {
         String chart = OFFICIAL_CHART.orElse(RESOURCES.resolve("chart").toString());
