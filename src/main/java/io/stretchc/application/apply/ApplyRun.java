@@ -214,7 +214,7 @@ public final class ApplyRun {
             if (progress.opened().isEmpty()) {
                 journal.write(target.journalHeader(now));
             }
-            identity.journalStart(journal, consent, now);
+            identity.journalStart(journal, consent, target.topologySource().file(), now);
             for (Entry entry : target.reconstructedEntries()) {
                 journal.write(entry);
             }

@@ -5,12 +5,15 @@ import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads a file of a Git revision, named {@code git:REV:path}. The path is relative to the top of the repository. */
 public final class GitFile {
     private static final String PREFIX = "git:";
+    private static final int MAX_LINE_BYTES = 4096;
 
     private GitFile() {}
 
@@ -34,6 +37,33 @@ public final class GitFile {
             throw new IOException("expected the form " + Messages.quote("git:REV:path"));
         }
         return runGit(List.of("cat-file", "blob", object), limit);
+    }
+
+    /**
+     * Returns the commit of the working tree that has this file, with {@code -dirty} if any tracked file differs from it.
+     * It is empty if Git does not track the file, or cannot tell.
+     */
+    public static Optional<String> findCheckedOutRevision(Path file) {
+        Path absolute = file.toAbsolutePath();
+        String directory = String.valueOf(absolute.getParent());
+        try {
+            runGit(
+                    List.of(
+                            "-C",
+                            directory,
+                            "--literal-pathspecs",
+                            "ls-files",
+                            "--error-unmatch",
+                            "--",
+                            String.valueOf(absolute.getFileName())),
+                    MAX_LINE_BYTES);
+            byte[] revision = runGit(
+                    List.of("-C", directory, "describe", "--always", "--dirty", "--exclude=*", "--no-abbrev"),
+                    MAX_LINE_BYTES);
+            return Optional.of(new String(revision, StandardCharsets.UTF_8).strip());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** Runs Git and returns its output, which is cut one byte after the limit. */

@@ -52,12 +52,24 @@ public sealed interface Entry {
             int steps)
             implements Entry {}
 
-    /** A run of {@code apply} begins; {@code run} is its name within this journal. */
+    /**
+     * A run of {@code apply} begins.
+     *
+     * @param run its name within this journal
+     * @param by the user of the operating system
+     * @param actor who started the pipeline that runs it; empty outside a pipeline
+     * @param revision the Git commit that is checked out where the topology is, with {@code -dirty} if tracked files
+     *     differ from it; empty if Git does not track the topology
+     */
     @JsonTypeName("run")
     record Run(
             @JsonProperty("at") Instant at,
             @JsonProperty("run") String run,
-            @JsonProperty("by") @Stored(mayBeEmpty = true) String by)
+            @JsonProperty("by") @Stored(mayBeEmpty = true) String by,
+            @JsonProperty("actor") @Stored(optional = true) String actor,
+
+            @JsonProperty("revision") @Stored(optional = true)
+            String revision)
             implements Entry {}
 
     /** The plan was approved: by its id, at a terminal, or, if no step is irreversible, by {@code --yes}. */

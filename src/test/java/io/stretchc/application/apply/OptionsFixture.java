@@ -9,14 +9,18 @@ final class OptionsFixture {
     private OptionsFixture() {}
 
     static ApplyOptions defaults() {
-        return create(/* noCopies= */ false, null);
+        return create(/* noCopies= */ false, null, null);
+    }
+
+    static ApplyOptions withJournal(String journal) {
+        return create(/* noCopies= */ false, null, journal);
     }
 
     static ApplyOptions withoutStoreBackups(String backupTo) {
-        return create(/* noCopies= */ true, backupTo);
+        return create(/* noCopies= */ true, backupTo, null);
     }
 
-    private static ApplyOptions create(boolean noCopies, @Nullable String backupTo) {
+    private static ApplyOptions create(boolean noCopies, @Nullable String backupTo, @Nullable String journal) {
         return new ApplyOptions(
                 "plan.yaml",
                 null,
@@ -34,7 +38,7 @@ final class OptionsFixture {
                 false,
                 false,
                 null,
-                null,
+                journal,
                 "out",
                 1,
                 1,

@@ -28,7 +28,7 @@ class JournalCodecTest {
     private static final StepId STEP = new StepId("remove-us_1");
     private static final List<Entry> ALL = List.of(
             new Entry.Opened(AT, "sha256:" + "0f".repeat(32), "STRETCH \"x\"\n", "recover", "us", 14),
-            new Entry.Run(AT, "3f2a9c1d", "somebody"),
+            new Entry.Run(AT, "3f2a9c1d", "somebody", "ann", "d6b4d3276-dirty"),
             new Entry.Approved(AT, "id", "somebody"),
             new Entry.Attested(AT, new SiteName("us"), "fire \u2028 {\"n\":1}\n", "somebody"),
             new Entry.Begin(AT, STEP),
@@ -116,7 +116,7 @@ class JournalCodecTest {
         assertRefused(lines.get(0) + lines.get(2) + lines.get(1), Defect.OUT_OF_ORDER, 2);
         assertRefused(lines.get(0) + "\n" + lines.get(1), Defect.MALFORMED, 2);
         assertRefused(text + "\n", Defect.MALFORMED, ALL.size() + 1);
-        assertRefused(text.replace("somebody\",\"sum", "nobody\",\"sum"), Defect.EDITED, 2);
+        assertRefused(text.replaceFirst("somebody", "nobody"), Defect.EDITED, 2);
     }
 
     @Test
@@ -155,7 +155,7 @@ class JournalCodecTest {
         String reasons = Stream.of(
                         "no journal\n",
                         "my notes",
-                        text().replace("somebody\",\"sum", "nobody\",\"sum"),
+                        text().replaceFirst("somebody", "nobody"),
                         text().replace("\"format\":1", "\"format\":2"))
                 .map(text -> ((Reading.Bad) read(text)).reason() + "\n")
                 .collect(Collectors.joining());
