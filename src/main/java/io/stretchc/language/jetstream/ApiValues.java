@@ -2,18 +2,26 @@ package io.stretchc.language.jetstream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.platform.json.JsonResult;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares values of the JetStream API by their meaning to nats-server, which omits or fills in defaults. */
 public final class ApiValues {
     /** Go's zero time, which nats-server treats like an absent one. */
     private static final Instant ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
+
+    private static final Pattern UTC_TIME =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?Z");
+    private static final int FRACTION_START = "0001-01-01T00:00:00.".length();
+    private static final int FRACTION_DIGITS = 9;
 
     private ApiValues() {}
 
@@ -29,11 +37,34 @@ public final class ApiValues {
 
     /** Parses a time in the format of RFC 3339; empty if the text is invalid. */
     public static Optional<Instant> parseTime(String text) {
+        if (text.isEmpty()) {
+            return Optional.empty(); // Replies lack many times, and an exception for each is slow.
+        }
         try {
-            return Optional.of(OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeParseException e) {
+            return Optional.of(
+                    UTC_TIME.matcher(text).matches()
+                            ? parseUtcTime(text)
+                            : OffsetDateTime.parse(text).toInstant());
+        } catch (DateTimeException e) {
             return Optional.empty();
         }
+    }
+
+    /** Servers report several such times for each consumer, and the general parser is several times slower. */
+    private static Instant parseUtcTime(String text) {
+        int nanos = 0;
+        for (int i = FRACTION_START; i < FRACTION_START + FRACTION_DIGITS; i++) {
+            nanos = nanos * 10 + (i < text.length() - 1 ? text.charAt(i) - '0' : 0);
+        }
+        return LocalDateTime.of(
+                        Integer.parseInt(text, 0, 4, 10),
+                        Integer.parseInt(text, 5, 7, 10),
+                        Integer.parseInt(text, 8, 10, 10),
+                        Integer.parseInt(text, 11, 13, 10),
+                        Integer.parseInt(text, 14, 16, 10),
+                        Integer.parseInt(text, 17, 19, 10),
+                        nanos)
+                .toInstant(ZoneOffset.UTC);
     }
 
     /** Returns a string that is equal for equivalent values, and empty for the default. */

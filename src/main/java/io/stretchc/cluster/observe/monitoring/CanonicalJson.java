@@ -1,32 +1,25 @@
 package io.stretchc.cluster.observe.monitoring;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.stretchc.platform.json.JsonText;
-import java.util.TreeMap;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /** Writes a configuration as one canonical text: keys sorted, no spaces. Nothing is redacted. */
 final class CanonicalJson {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final ObjectWriter WRITER = JsonMapper.builder()
+            .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+            .build()
+            .writerFor(JsonNode.class);
 
     private CanonicalJson() {}
 
     static String of(JsonNode node) {
-        return JsonText.toLine(sorted(node));
-    }
-
-    private static JsonNode sorted(JsonNode node) {
-        if (node.isObject()) {
-            var keys = new TreeMap<String, JsonNode>();
-            node.properties().forEach(f -> keys.put(f.getKey(), sorted(f.getValue())));
-            return NODES.objectNode().setAll(keys);
+        try {
+            return WRITER.writeValueAsString(node);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a tree can always be written", e);
         }
-        if (node.isArray()) {
-            ArrayNode array = NODES.arrayNode();
-            node.forEach(n -> array.add(sorted(n)));
-            return array;
-        }
-        return node;
     }
 }

@@ -126,15 +126,16 @@ public final class RaftGroupParser {
         boolean isLeader = self.equals(parseLeader(group));
         var members = new ArrayList<Member>();
         boolean listsSelf = false;
+        String ownPeer = self.peerId();
         for (JsonNode replica : group.path("replicas")) {
             Member.Live state =
                     isLeader ? parseReplicationState(replica, group) : Member.Live.withoutLag(/* current= */ false);
             Member member = parseMember(replica, state);
-            listsSelf |= member.peer().equals(self.peerId());
+            listsSelf |= member.peer().equals(ownPeer);
             members.add(member);
         }
         if (!listsSelf && (isLeader || members.size() < size)) {
-            members.add(new Member(self, self.peerId(), Member.Live.withoutLag(isLeader)));
+            members.add(new Member(self, ownPeer, Member.Live.withoutLag(isLeader)));
         }
         return members;
     }
