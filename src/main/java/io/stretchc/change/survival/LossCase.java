@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +57,14 @@ public record LossCase(
                 .map(ServerModel::name)
                 .forEach(all::add);
         return new LossCase(sites, new TreeSet<>(servers), all);
+    }
+
+    /** Returns the loss of several sites at once. */
+    static LossCase ofAll(List<LossCase> sites) {
+        return new LossCase(
+                sites.stream().flatMap(site -> site.sites().stream()).toList(),
+                Set.of(),
+                sites.stream().flatMap(site -> site.servers().stream()).collect(Collectors.toSet()));
     }
 
     /** Returns the loss of each site, in the order of the topology. */

@@ -2,6 +2,7 @@ package io.stretchc.change.survival;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -84,6 +85,11 @@ public record RaftGroup(
     /** Returns the number of peers that are up before any loss. */
     public int peersUp() {
         return survivorsAtWorst(Set.of());
+    }
+
+    /** Returns the smallest number of further peers whose loss costs the quorum; 0 if that is lost already. */
+    int peersToStop() {
+        return Math.max(0, Quorum.faultTolerance(size) + 1 - (size - peersUp()));
     }
 
     /** Returns the name of the stream, or of the stream of a consumer. */

@@ -25,26 +25,32 @@ public record RecoveryForecast(
         ResolvedTopology topology,
         Plan.Source source,
         @Nullable ClusterSnapshot observed) {
+    /**
+     * A recovery without a step for each stream.
+     *
+     * @param result has the steps of one stream of each kind, and the loss report of all; null if the version is unknown
+     */
+    record Outline(@Nullable PlanResult result, SurvivalTable.Recovery summary) {}
+
     /** Summarizes the recovery from a loss: its steps and its technique, or why there is none. */
     public SurvivalTable.Recovery summarizeRecoveryFrom(LossCase loss) {
-        if (observed != null) {
-            return summarize(plan(loss).orElse(null));
-        }
-        RepresentativeStreams representatives = RepresentativeStreams.of(topology);
-        return summarize(
-                new RecoveryForecast(representatives.topology(), source, null)
-                        .plan(loss)
-                        .orElse(null),
-                representatives::countSteps);
+        return outline(loss).summary();
     }
 
-    /**
-     * Summarizes a result of {@link #plan}.
-     *
-     * @param result null if the version is unknown
-     */
-    public static SurvivalTable.Recovery summarize(@Nullable PlanResult result) {
-        return summarize(result, p -> p.steps().size());
+    Outline outline(LossCase loss) {
+        if (observed != null) {
+            PlanResult result = plan(loss).orElse(null);
+            return new Outline(result, summarize(result, plan -> plan.steps().size()));
+        }
+        RepresentativeStreams representatives = RepresentativeStreams.of(topology, loss);
+        PlanResult result = new RecoveryForecast(representatives.topology(), source, null)
+                .plan(loss)
+                .orElse(null);
+        return new Outline(
+                result instanceof PlanResult.Planned planned
+                        ? new PlanResult.Planned(representatives.reportAllLosses(planned.plan()))
+                        : result,
+                summarize(result, representatives::countSteps));
     }
 
     private static SurvivalTable.Recovery summarize(@Nullable PlanResult result, ToIntFunction<Plan> stepCounter) {

@@ -2,9 +2,13 @@ package io.stretchc.change.survival;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +36,13 @@ public record ServerFailures(
     }
 
     static ServerFailures of(List<List<RaftGroup>> equivalentGroups, List<ServerName> servers, int count) {
-        List<IndexedGroups> groups = equivalentGroups.stream()
-                .map(g -> new IndexedGroups(g, servers))
-                .toList();
+        var indices = new HashMap<ServerName, Integer>();
+        servers.forEach(server -> indices.put(server, indices.size()));
+        var groups = new GroupsByServer(
+                equivalentGroups.stream()
+                        .map(g -> new IndexedGroups(g, indices))
+                        .toList(),
+                servers.size());
         long metaStops = 0;
         long streamsStop = 0;
         long streamsLost = 0;
@@ -42,7 +50,7 @@ public record ServerFailures(
         int[] worst = {};
         for (Iterator<int[]> sets = Combinations.of(servers.size(), count).iterator(); sets.hasNext(); ) {
             int[] lost = sets.next();
-            LossSeverity severity = severityOf(groups, lost);
+            LossSeverity severity = severityOf(groups.meta, groups.findExposedTo(lost), lost);
             metaStops += severity.meta() == GroupOutcome.SURVIVES ? 0 : 1;
             streamsStop += severity.streamsLost() + severity.streamsStopped() > 0 ? 1 : 0;
             streamsLost += severity.streamsLost() > 0 ? 1 : 0;
@@ -57,11 +65,11 @@ public record ServerFailures(
                 count, Combinations.count(servers.size(), count), metaStops, streamsStop, streamsLost, loss);
     }
 
-    private static LossSeverity severityOf(List<IndexedGroups> all, int[] lost) {
+    private static LossSeverity severityOf(IndexedGroups meta, List<IndexedGroups> exposed, int[] lost) {
         int streamsLost = 0;
         int streamsStopped = 0;
         int consumersHarmed = 0;
-        for (IndexedGroups groups : all) {
+        for (IndexedGroups groups : exposed) {
             GroupOutcome outcome = groups.outcomeOf(lost);
             if (outcome != GroupOutcome.SURVIVES) {
                 switch (groups.first.kind()) {
@@ -74,7 +82,42 @@ public record ServerFailures(
                 }
             }
         }
-        return new LossSeverity(streamsLost, all.get(0).outcomeOf(lost), streamsStopped, consumersHarmed);
+        return new LossSeverity(streamsLost, meta.outcomeOf(lost), streamsStopped, consumersHarmed);
+    }
+
+    /** Finds the groups that a loss can harm, so that each combination does not cost a look at all groups. */
+    private static final class GroupsByServer {
+        private final IndexedGroups meta;
+        private final List<IndexedGroups> withoutQuorum = new ArrayList<>();
+        private final List<List<IndexedGroups>> byServer = new ArrayList<>();
+
+        GroupsByServer(List<IndexedGroups> all, int servers) {
+            meta = all.get(0);
+            for (int server = 0; server < servers; server++) {
+                byServer.add(new ArrayList<>());
+            }
+            for (IndexedGroups groups : all.subList(1, all.size())) {
+                if (groups.outcomeOf(new int[0]) == GroupOutcome.SURVIVES) {
+                    IntStream.range(0, servers)
+                            .filter(groups::mayBeOn)
+                            .forEach(server -> byServer.get(server).add(groups));
+                } else {
+                    withoutQuorum.add(groups);
+                }
+            }
+        }
+
+        List<IndexedGroups> findExposedTo(int[] lost) {
+            var exposed = new ArrayList<>(withoutQuorum);
+            for (int i = 0; i < lost.length; i++) {
+                for (IndexedGroups groups : byServer.get(lost[i])) {
+                    if (!groups.mayBeOnAny(lost, i)) {
+                        exposed.add(groups);
+                    }
+                }
+            }
+            return exposed;
+        }
     }
 
     /**
@@ -89,7 +132,7 @@ public record ServerFailures(
         private final boolean[] isSlotDown;
         private final int peersUp;
 
-        IndexedGroups(List<RaftGroup> groups, List<ServerName> servers) {
+        IndexedGroups(List<RaftGroup> groups, Map<ServerName, Integer> servers) {
             first = groups.get(0);
             count = groups.size();
             slotByServer = new int[servers.size()];
@@ -99,12 +142,26 @@ public record ServerFailures(
             for (int place = 0; place < first.slots().size(); place++) {
                 isSlotDown[place] = first.isDown(first.slots().get(place));
                 for (ServerName server : first.slots().get(place)) {
-                    int index = servers.indexOf(server);
-                    if (index >= 0) {
+                    Integer index = servers.get(server);
+                    if (index != null) {
                         slotByServer[index] = place;
                     }
                 }
             }
+        }
+
+        boolean mayBeOn(int server) {
+            return slotByServer[server] >= 0;
+        }
+
+        /** Looks at the first {@code length} of these servers. */
+        boolean mayBeOnAny(int[] servers, int length) {
+            for (int i = 0; i < length; i++) {
+                if (mayBeOn(servers[i])) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         GroupOutcome outcomeOf(int[] lost) {

@@ -6,8 +6,11 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Builds the survival table for the loss of each site, with the recovery that the planner would choose. */
@@ -31,15 +34,18 @@ public final class SiteLossTables {
         return declaredTable(topology, new RecoveryForecast(topology, SOURCE, null)::summarizeRecoveryFrom);
     }
 
-    /** Returns what the declared cluster survives, with the full plan for each site. */
+    /** Returns what the declared cluster survives, with a plan for each site. That has the steps of one stream of each kind. */
     public static WithPlans withPlans(ResolvedTopology topology) {
         var forecast = new RecoveryForecast(topology, SOURCE, null);
         var recoveries = new LinkedHashMap<SiteName, PlanResult>();
+        var summaries = new HashMap<SiteName, SurvivalTable.Recovery>();
         for (LossCase loss : LossCase.ofSites(topology)) {
-            forecast.plan(loss).ifPresent(result -> recoveries.put(loss.name(), result));
+            RecoveryForecast.Outline outline = forecast.outline(loss);
+            summaries.put(loss.name(), outline.summary());
+            Optional.ofNullable(outline.result()).ifPresent(result -> recoveries.put(loss.name(), result));
         }
         return new WithPlans(
-                declaredTable(topology, loss -> RecoveryForecast.summarize(recoveries.get(loss.name()))), recoveries);
+                declaredTable(topology, loss -> Objects.requireNonNull(summaries.get(loss.name()))), recoveries);
     }
 
     /**

@@ -2,26 +2,18 @@ package io.stretchc.change.survival;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.release.Quorum;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Analyses what losses do to the Raft groups of a cluster. A group whose peers are unknown is judged by its worst
  * possible placement.
  */
 public final class SurvivalAnalysis {
-    /** The number of sets of sites grows exponentially: half of 50 sites can be chosen in 10^14 ways. */
-    private static final long MAX_SITE_COMBINATIONS = 100_000;
+    /** The number of sets of sites that a breaking point lists. All of them would grow exponentially with the sites. */
+    private static final int MAX_LISTED_LOSSES = 20;
 
     private final List<List<RaftGroup>> equivalentGroups;
 
@@ -70,13 +62,14 @@ public final class SurvivalAnalysis {
      *
      * @param groups the group, and the others that have the same outcome in every loss
      * @param servers the smallest number of its servers whose loss stops it; 0 if it has no quorum already
-     * @param losses the smallest sets of sites whose loss stops it, all of the same size; empty if no set does. With
-     *     too many sets to try, which takes at least 20 sites, only one example
+     * @param losses the smallest sets of sites whose loss stops it, all of the same size; empty if no set does
+     * @param hasMoreLosses whether there are further such sets
      */
     public record BreakingPoint(
             @JsonProperty("groups") List<RaftGroup> groups,
             @JsonProperty("servers") int servers,
-            @JsonProperty("losses") List<LossCase> losses) {
+            @JsonProperty("losses") List<LossCase> losses,
+            @JsonProperty("more_losses") boolean hasMoreLosses) {
         /** Returns the group that represents the others. */
         public RaftGroup group() {
             return groups.get(0);
@@ -96,47 +89,12 @@ public final class SurvivalAnalysis {
 
     private static BreakingPoint breakingPoint(List<RaftGroup> groups, List<LossCase> sites) {
         RaftGroup group = groups.get(0);
-        int peersDown = group.size() - group.peersUp();
-        int servers = Math.max(0, Quorum.faultTolerance(group.size()) + 1 - peersDown);
-        for (int size = 1; size <= sites.size(); size++) {
-            if (Combinations.count(sites.size(), size) > MAX_SITE_COMBINATIONS) {
-                return new BreakingPoint(
-                        groups,
-                        servers,
-                        findOneStoppingLoss(group, sites).stream().toList());
-            }
-            List<LossCase> found = Combinations.of(sites.size(), size)
-                    .map(chosen -> union(sites, chosen))
-                    .filter(loss -> group.outcome(loss.servers()) != GroupOutcome.SURVIVES)
-                    .toList();
-            if (!found.isEmpty()) {
-                return new BreakingPoint(groups, servers, found);
-            }
-        }
-        return new BreakingPoint(groups, servers, List.of());
-    }
-
-    /** Loses the sites with the most peers first, until the group stops. */
-    private static Optional<LossCase> findOneStoppingLoss(RaftGroup group, List<LossCase> sites) {
-        int[] order = IntStream.range(0, sites.size())
-                .boxed()
-                .sorted(Comparator.comparingInt(
-                        site -> group.survivorsAtWorst(sites.get(site).servers())))
-                .mapToInt(Integer::intValue)
-                .toArray();
-        return IntStream.rangeClosed(1, order.length)
-                .mapToObj(count -> union(sites, Arrays.copyOf(order, count)))
-                .filter(loss -> group.outcome(loss.servers()) != GroupOutcome.SURVIVES)
-                .findFirst();
-    }
-
-    private static LossCase union(List<LossCase> losses, int[] chosen) {
-        List<LossCase> selected = Arrays.stream(chosen).mapToObj(losses::get).toList();
-        List<SiteName> sites =
-                selected.stream().flatMap(l -> l.sites().stream()).toList();
-        Set<ServerName> servers =
-                selected.stream().flatMap(l -> l.servers().stream()).collect(Collectors.toSet());
-        return new LossCase(sites, Set.of(), servers);
+        List<LossCase> losses = StoppingLosses.find(group, sites, MAX_LISTED_LOSSES + 1);
+        return new BreakingPoint(
+                groups,
+                group.peersToStop(),
+                losses.stream().limit(MAX_LISTED_LOSSES).toList(),
+                losses.size() > MAX_LISTED_LOSSES);
     }
 
     /** Analyses the loss of every combination of {@code count} servers. */

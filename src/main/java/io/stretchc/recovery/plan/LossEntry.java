@@ -180,6 +180,23 @@ public record LossEntry(
                 null);
     }
 
+    /** Returns the same entry for another stream. */
+    public LossEntry forStream(StreamId other) {
+        return new LossEntry(
+                other.account(),
+                other.name(),
+                impact,
+                survivors,
+                messages,
+                lastSequence,
+                reason,
+                backup,
+                deleted,
+                possibleHolders,
+                offline,
+                choice);
+    }
+
     public StreamId id() {
         return new StreamId(account, stream);
     }

@@ -215,6 +215,25 @@ public record Plan(
                 leftOut);
     }
 
+    public Plan withLosses(List<LossEntry> others) {
+        return new Plan(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                others,
+                consumers,
+                messageEffects,
+                pointOfNoReturn,
+                warnings,
+                steps,
+                accounts,
+                limits,
+                leftOut);
+    }
+
     public Plan withMessageEffects(List<MessageEffect> effects) {
         return new Plan(
                 scenario,

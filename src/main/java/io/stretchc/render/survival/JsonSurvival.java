@@ -92,7 +92,8 @@ public final class JsonSurvival {
     record GroupLimitsJson(
             @JsonUnwrapped GroupJson group,
             @JsonProperty("servers_that_stop_it") int serversThatStopIt,
-            @JsonProperty("sites_that_stop_it") List<List<SiteName>> sitesThatStopIt) {}
+            @JsonProperty("sites_that_stop_it") List<List<SiteName>> sitesThatStopIt,
+            @JsonProperty("more_sites_stop_it") boolean moreSitesStopIt) {}
 
     public static String render(SurvivalTable table) {
         return JsonResult.document(toDocument(table));
@@ -172,7 +173,8 @@ public final class JsonSurvival {
     private static Stream<GroupLimitsJson> toGroupLimits(SurvivalAnalysis.BreakingPoint breaking) {
         List<List<SiteName>> sites =
                 breaking.losses().stream().map(LossCase::sites).toList();
-        return breaking.groups().stream().map(group -> new GroupLimitsJson(toGroup(group), breaking.servers(), sites));
+        return breaking.groups().stream()
+                .map(group -> new GroupLimitsJson(toGroup(group), breaking.servers(), sites, breaking.hasMoreLosses()));
     }
 
     private static GroupJson toGroup(RaftGroup group) {

@@ -254,6 +254,11 @@ final class SurvivalDescriptions {
         var losses = new ArrayList<>(breaking.losses().stream()
                 .map(SurvivalDescriptions::describeLoss)
                 .toList());
+        if (breaking.hasMoreLosses()) {
+            losses.subList(1, losses.size()).clear();
+            losses.add("other sets of "
+                    + Messages.formatCount(breaking.losses().get(0).sites().size(), "site"));
+        }
         String more = breaking.group().peersUp() < breaking.group().size() ? "more " : "";
         losses.add("any " + breaking.servers() + " " + more + (breaking.servers() == 1 ? "peer" : "peers"));
         return String.join(" or ", losses);

@@ -7,9 +7,11 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.release.ServerFact;
+import io.stretchc.render.MarkdownPlan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -109,6 +111,60 @@ class SurvivalTest {
                 .containsExactly("[a, b]", "[a, c]", "[b, c]");
     }
 
+    @Test
+    void ofManySmallestSetsOnlyTheFirstAreListed() {
+        List<ServerName> servers =
+                IntStream.range(0, 100).mapToObj(i -> new ServerName("n" + i)).toList();
+        var group = RaftGroup.onServers(RaftGroup.Kind.META, "", "", servers, false);
+        List<LossCase> sites = servers.stream()
+                .map(n -> new LossCase(site(n.text()), Set.of(), Set.of(n)))
+                .toList();
+
+        SurvivalAnalysis.BreakingPoint meta =
+                new SurvivalAnalysis(List.of(group)).breakingPoints(sites).get(0);
+
+        assertThat(meta.hasMoreLosses()).isTrue();
+        assertThat(meta.losses()).hasSize(20).allMatch(loss -> loss.sites().size() == 50);
+    }
+
+    @Test
+    void theSearchForStoppingLossesAgreesWithTryingEverySet() {
+        var random = new Random(1);
+        for (int round = 0; round < 300; round++) {
+            List<ServerName> servers = IntStream.range(0, 12)
+                    .mapToObj(i -> new ServerName("n" + i))
+                    .toList();
+            List<LossCase> sites = Grouping.byKey(servers, server -> random.nextInt(7)).stream()
+                    .map(inSite -> new LossCase(site(inSite.get(0).text()), Set.of(), Set.copyOf(inSite)))
+                    .toList();
+            List<Set<ServerName>> slots =
+                    Grouping.byKey(servers.subList(0, 1 + random.nextInt(12)), server -> random.nextInt(9)).stream()
+                            .map(Set::copyOf)
+                            .toList();
+            var group = new RaftGroup(
+                    RaftGroup.Kind.STREAM,
+                    "APP",
+                    "s",
+                    1 + random.nextInt(9),
+                    slots,
+                    false,
+                    Set.copyOf(servers.subList(0, random.nextInt(3))));
+            List<LossCase> expected = IntStream.rangeClosed(1, sites.size())
+                    .mapToObj(size -> Combinations.of(sites.size(), size)
+                            .map(chosen -> LossCase.ofAll(
+                                    IntStream.of(chosen).mapToObj(sites::get).toList()))
+                            .filter(loss -> group.outcome(loss.servers()) != GroupOutcome.SURVIVES)
+                            .toList())
+                    .filter(found -> !found.isEmpty())
+                    .findFirst()
+                    .orElse(List.of());
+
+            assertThat(StoppingLosses.find(group, sites, Integer.MAX_VALUE))
+                    .as("%s in %s", group, sites)
+                    .isEqualTo(expected);
+        }
+    }
+
     /** The count goes from set to set by small steps; here each set is judged by itself. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
@@ -152,7 +208,7 @@ class SurvivalTest {
                         + effect.count(RaftGroup.Kind.CONSUMER, GroupOutcome.NO_QUORUM));
     }
 
-    /** Streams of one kind are planned once: that must give the same number of steps, or the same refusal. */
+    /** Streams of one kind are planned once: that must give the same number of steps and preview, or the same refusal. */
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.10.27", "2.12.8", "2.12.15", "2.14.10", "2.15.3"})
     void aForecastFromRepresentativeStreamsCountsTheStepsOfTheFullPlan(String version) {
@@ -162,12 +218,18 @@ class SurvivalTest {
             ResolvedTopology topology = Topologies.resolve(manyStreams(version, random));
             var recovery = new RecoveryForecast(topology, new Plan.Source("t.yaml", ""), null);
             for (LossCase loss : LossCase.ofSites(topology)) {
-                SurvivalTable.Recovery forecast = recovery.summarizeRecoveryFrom(loss);
+                RecoveryForecast.Outline outlined = recovery.outline(loss);
+                SurvivalTable.Recovery forecast = outlined.summary();
                 PlanResult fullResult = recovery.plan(loss).orElseThrow();
 
                 if (fullResult instanceof PlanResult.Planned plannedResult) {
                     assertThat(forecast.steps())
                             .isEqualTo(plannedResult.plan().steps().size());
+                    assertThat(outlined.result())
+                            .isInstanceOfSatisfying(
+                                    PlanResult.Planned.class,
+                                    outline -> assertThat(MarkdownPlan.foreseen(outline.plan()))
+                                            .isEqualTo(MarkdownPlan.foreseen(plannedResult.plan())));
                 } else if (fullResult instanceof PlanResult.Refused refused) {
                     assertThat(forecast.obstacle())
                             .isEqualTo(refused.reasons().get(0).problem());
@@ -197,11 +259,12 @@ class SurvivalTest {
         yaml.append("placements: [{ name: p0, tags: ['ha:0'] }, { name: p1, tags: ['ha:1'], fallbacks: [p0] }]\n");
         yaml.append("accounts: [{ name: A, users: [{ user: a, password: { env: P } }] }]\nstreams:\n");
         for (int i = 0; i < 3 + random.nextInt(20); i++) {
-            yaml.append("  - { name: t%d, account: A, replicas: %d%s%s%s%s }\n"
+            yaml.append("  - { name: t%d, account: A, replicas: %d%s%s%s%s%s }\n"
                     .formatted(
                             i,
                             1 + random.nextInt(3),
                             List.of("", ", placement: p0", ", placement: p1").get(random.nextInt(3)),
+                            i % 3 == 0 ? ", consumers: [{ name: c }]" : "",
                             random.nextInt(4) == 0 ? ", storage: memory" : "",
                             random.nextInt(6) == 0 ? ", max_bytes: 2GB" : "",
                             i > 0 && random.nextInt(6) == 0 ? ", sources: [{ name: t" + (i - 1) + " }]" : ""));
