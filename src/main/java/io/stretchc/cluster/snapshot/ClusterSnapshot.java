@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ public record ClusterSnapshot(
 
     /** Finds an account by the id that its streams have. Empty outside operator mode, and if it was not observed. */
     public Optional<AccountState> account(String id) {
-        return accounts.stream().filter(account -> account.id().equals(id)).findFirst();
+        return firstOf(findAll(accounts, account -> account.id().compareTo(id)));
     }
 
     /**
@@ -291,23 +292,10 @@ public record ClusterSnapshot(
 
     /** Finds a stream by binary search. */
     public Optional<StreamState> stream(String account, String name) {
-        int from = 0;
-        int to = streams.size();
-        while (from < to) {
-            int middle = (from + to) >>> 1;
-            StreamState stream = streams.get(middle);
+        return firstOf(findAll(streams, stream -> {
             int byAccount = stream.account().compareTo(account);
-            int order = byAccount != 0 ? byAccount : stream.name().compareTo(name);
-            if (order == 0) {
-                return Optional.of(stream);
-            }
-            if (order < 0) {
-                from = middle + 1;
-            } else {
-                to = middle;
-            }
-        }
-        return Optional.empty();
+            return byAccount != 0 ? byAccount : stream.name().compareTo(name);
+        }));
     }
 
     private static Optional<ServerName> findName(Member member, Collection<ServerName> candidates) {
@@ -322,7 +310,34 @@ public record ClusterSnapshot(
 
     /** Finds a server that responded. */
     public Optional<ServerState> server(ServerName name) {
-        return servers.stream().filter(s -> s.name().equals(name)).findFirst();
+        return firstOf(serversNamed(name));
+    }
+
+    /** Returns the servers that responded with this name. A leaf cluster or a stand-in can repeat one. */
+    List<ServerState> serversNamed(ServerName name) {
+        return findAll(servers, server -> server.name().compareTo(name));
+    }
+
+    /** Returns the elements of a sorted list that are neither before nor after the wanted one, by binary search. */
+    private static <T> List<T> findAll(List<T> sorted, ToIntFunction<T> compareWithWanted) {
+        int from = 0;
+        int to = sorted.size();
+        while (from < to) {
+            int middle = (from + to) >>> 1;
+            if (compareWithWanted.applyAsInt(sorted.get(middle)) < 0) {
+                from = middle + 1;
+            } else {
+                to = middle;
+            }
+        }
+        while (to < sorted.size() && compareWithWanted.applyAsInt(sorted.get(to)) == 0) {
+            to++;
+        }
+        return sorted.subList(from, to);
+    }
+
+    private static <T> Optional<T> firstOf(List<T> elements) {
+        return elements.isEmpty() ? Optional.empty() : Optional.of(elements.get(0));
     }
 
     /**
@@ -346,7 +361,7 @@ public record ClusterSnapshot(
 
     /** Returns whether a process with this name is reachable through the cluster, and does not just send INFO. */
     private boolean isReachable(ServerName name) {
-        return servers.stream().anyMatch(s -> s.name().equals(name) && !s.isGreetingOnly());
+        return serversNamed(name).stream().anyMatch(s -> !s.isGreetingOnly());
     }
 
     /**

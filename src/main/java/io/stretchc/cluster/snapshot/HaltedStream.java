@@ -6,6 +6,7 @@ import io.stretchc.release.Quorum;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A stream whose replicas have stopped at a message in its Raft log that they reject, and that none has got past. A
@@ -24,16 +25,20 @@ public record HaltedStream(StreamState stream, List<ServerName> stopped, Replica
             .thenComparing(Replica::server);
 
     public static Optional<HaltedStream> find(ClusterSnapshot snapshot, StreamState stream) {
-        List<ServerName> stopped = snapshot.servers().stream()
-                .filter(server ->
-                        server.healthErrors().stream().anyMatch(error -> error.rejected() && error.isAbout(stream)))
-                .map(ServerState::name)
-                .toList();
+        Predicate<ServerState> hasStopped =
+                server -> server.healthErrors().stream().anyMatch(error -> error.rejected() && error.isAbout(stream));
         return stream.live().replicas().stream()
-                .filter(replica -> stopped.contains(replica.server()))
+                .filter(replica ->
+                        snapshot.serversNamed(replica.server()).stream().anyMatch(hasStopped))
                 .min(FULLEST_FIRST)
                 .filter(source -> source.lastSequence() == stream.maxOverReplicas(Replica::lastSequence))
-                .map(source -> new HaltedStream(stream, stopped, source));
+                .map(source -> new HaltedStream(
+                        stream,
+                        snapshot.servers().stream()
+                                .filter(hasStopped)
+                                .map(ServerState::name)
+                                .toList(),
+                        source));
     }
 
     public static List<HaltedStream> in(ClusterSnapshot snapshot) {

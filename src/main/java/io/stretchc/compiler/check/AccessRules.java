@@ -16,6 +16,7 @@ import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.UserSpec;
 import io.stretchc.release.PublicNkey;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class AccessRules implements Rule {
             return;
         }
         var systemAccounts = new ArrayList<Link>();
-        var earlierAccounts = new ArrayList<AccountSpec>();
+        var earlierAccounts = new HashSet<String>();
         accounts.forEachItem(access.accounts(), (account, path) -> {
             if (account.system() && !systemAccounts.isEmpty()) {
                 diagnostics.add(Code.AC102, path.child("system"), systemAccounts.get(0), """
@@ -71,7 +72,7 @@ final class AccessRules implements Rule {
                     checkPasswordVariable(user, earlierAccounts, userPath, diagnostics);
                 }
             });
-            earlierAccounts.add(account);
+            earlierAccounts.add(account.name().text());
             path.child("exports")
                     .forEachItem(
                             account.exports(),
@@ -88,8 +89,8 @@ final class AccessRules implements Rule {
             }
         });
         checkNoAuthUser(access, cluster.settingsPath().child("no_auth_user"), diagnostics);
-        boolean hasSystemUser =
-                earlierAccounts.stream().anyMatch(a -> a.system() && !a.users().isEmpty());
+        boolean hasSystemUser = access.accounts().stream()
+                .anyMatch(a -> a.system() && !a.users().isEmpty());
         if (!hasSystemUser && !doubts.affectsEntries(accounts)) {
             diagnostics.add(Code.AC101, accounts, """
                     stretchc cannot monitor or recover the cluster: no system account has a user.
@@ -185,12 +186,11 @@ final class AccessRules implements Rule {
      * it has already read in the enclosing blocks, and only then against the environment (2.9 to 2.15).
      */
     private static void checkPasswordVariable(
-            UserSpec user, List<AccountSpec> earlierAccounts, Path path, Diagnostics diagnostics) {
+            UserSpec user, Set<String> earlierAccounts, Path path, Diagnostics diagnostics) {
         if (!(user.password() instanceof Password.Environment password)) {
             return;
         }
-        boolean shadowedByAccount =
-                earlierAccounts.stream().anyMatch(a -> a.name().text().equals(password.variable()));
+        boolean shadowedByAccount = earlierAccounts.contains(password.variable());
         if (shadowedByAccount || ENCLOSING_SETTINGS.contains(password.variable())) {
             String suggestion = password.variable().toUpperCase(Locale.ROOT) + "_PASSWORD";
             Path variablePath = path.child("password").child("env");

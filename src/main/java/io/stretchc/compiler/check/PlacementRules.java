@@ -79,12 +79,12 @@ final class PlacementRules implements Rule {
         for (PlacedStream placed : streams) {
             StreamSpec stream = placed.stream();
             PlacementCandidates candidates = placed.candidates();
-            if (candidates.hasDoubtfulServer()) {
-                continue;
-            }
             int surviving = stream.replicas() - candidates.maxReplicasIn(site.name());
             boolean odd = stream.replicas() % 2 == 1; // An even number of replicas is reported as PL110.
-            if (odd && surviving > 0 && !Quorum.isReached(surviving, stream.replicas())) {
+            if (odd
+                    && surviving > 0
+                    && !Quorum.isReached(surviving, stream.replicas())
+                    && !candidates.hasDoubtfulServer()) {
                 withoutQuorum.add(Messages.quote(stream.qualifiedName()) + " (" + surviving + "/" + stream.replicas()
                         + " replicas left)");
             }

@@ -30,6 +30,10 @@ final class ReferenceRules implements Rule {
      * @param incomplete whether a schema error may hide a declaration; no reference is reported then
      */
     private record DeclaredNames(String kind, Collection<String> names, boolean incomplete) {
+        DeclaredNames {
+            names = new LinkedHashSet<>(names);
+        }
+
         /** Reports an undeclared name, and suggests a replacement from {@code suggestions}. */
         void checkReference(String name, Collection<String> suggestions, Path path, Diagnostics diagnostics) {
             if (incomplete || name.isEmpty() || names.contains(name)) {

@@ -7,6 +7,7 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.ServerName;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -166,16 +168,30 @@ final class StorageRules implements Rule {
      * (2.9.10, 2.12.15, 2.15.1); 2.10.27 can admit one more.
      */
     private static void checkStreamsFitAccounts(ResolvedTopology topology, Diagnostics diagnostics) {
+        Map<AccountName, List<Map.Entry<Path, StreamSpec>>> byAccount =
+                topology.source().streamsByPath().entrySet().stream()
+                        .collect(Collectors.groupingBy(entry -> entry.getValue().account()));
         Path.ROOT.child("accounts").forEachItem(topology.source().access().accounts(), (account, path) -> {
-            checkAccountLimit(topology, account, "file", path.child("jetstream").child("max_file"), diagnostics);
+            List<Map.Entry<Path, StreamSpec>> streams = byAccount.getOrDefault(account.name(), List.of());
             checkAccountLimit(
-                    topology, account, "memory", path.child("jetstream").child("max_memory"), diagnostics);
+                    topology, account, streams, "file", path.child("jetstream").child("max_file"), diagnostics);
+            checkAccountLimit(
+                    topology,
+                    account,
+                    streams,
+                    "memory",
+                    path.child("jetstream").child("max_memory"),
+                    diagnostics);
         });
     }
 
     private static void checkAccountLimit(
-            ResolvedTopology topology, AccountSpec account, String storage, Path path, Diagnostics diagnostics) {
-        Topology source = topology.source();
+            ResolvedTopology topology,
+            AccountSpec account,
+            List<Map.Entry<Path, StreamSpec>> streams,
+            String storage,
+            Path path,
+            Diagnostics diagnostics) {
         AccountSpec.JetStreamLimits limits = account.jetstream();
         Bytes limit = storage.equals("file") ? limits.maxFile() : limits.maxMemory();
         if (limit == null || limit.count() < 0) {
@@ -183,10 +199,9 @@ final class StorageRules implements Rule {
         }
         BigInteger reserved = BigInteger.ZERO;
         var discarding = new ArrayList<StreamSpec>();
-        for (Map.Entry<Path, StreamSpec> entry : source.streamsByPath().entrySet()) {
+        for (Map.Entry<Path, StreamSpec> entry : streams) {
             StreamSpec stream = entry.getValue();
-            if (!stream.account().equals(account.name())
-                    || !stream.config().storage().equals(storage)) {
+            if (!stream.config().storage().equals(storage)) {
                 continue;
             }
             long maxBytes = stream.config().maxBytes();

@@ -15,6 +15,8 @@ import io.stretchc.platform.text.Messages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks the clusters that sites, servers, placements and mappings name, and the gateways between them. */
@@ -174,8 +176,9 @@ final class SuperClusterRules implements Rule {
 
                     Add `password: { env: VARIABLE }`, or set `verify_and_map: true` in `tls.gateway`.""");
         } else if (gateway.credentials() == null) {
+            Set<String> guarded = findClustersRequiringCredentials(backbone, gateway);
             backbone.all()
-                    .filter(server -> !server.hasSchemaErrors() && lacksCredentials(server, backbone, gateway))
+                    .filter(server -> !server.hasSchemaErrors() && lacksCredentials(server, guarded))
                     .findFirst()
                     .ifPresent(server -> diagnostics.add(Code.TP109, server.path(), """
                             Server `%s` cannot connect to the other clusters: their gateways require credentials, and
@@ -187,13 +190,18 @@ final class SuperClusterRules implements Rule {
     }
 
     /** A server presents its own gateway credentials, unless a declared URL has others (2.9 to 2.15). */
-    private static boolean lacksCredentials(ServerModel server, ClusterModel backbone, GatewaySpec gateway) {
+    private static Set<String> findClustersRequiringCredentials(ClusterModel backbone, GatewaySpec gateway) {
         List<String> declared =
                 gateway.clusters().stream().map(GatewaySpec.Remote::name).toList();
+        return backbone.servers().stream()
+                .filter(server -> RouteAuthorization.requiresUser(server, "gateway"))
+                .map(ServerModel::cluster)
+                .filter(cluster -> !declared.contains(cluster))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean lacksCredentials(ServerModel server, Set<String> guardedClusters) {
         return !RouteAuthorization.requiresUser(server, "gateway")
-                && backbone.servers().stream()
-                        .filter(other ->
-                                !other.cluster().equals(server.cluster()) && !declared.contains(other.cluster()))
-                        .anyMatch(other -> RouteAuthorization.requiresUser(other, "gateway"));
+                && guardedClusters.stream().anyMatch(cluster -> !cluster.equals(server.cluster()));
     }
 }

@@ -268,7 +268,8 @@ public record ClusterModel(
     }
 
     public boolean hasRoutePort() {
-        return !isStandalone() && !routes().isEmpty();
+        return !isStandalone()
+                && memberClusters.stream().anyMatch(member -> !member.routes().isEmpty());
     }
 
     /** In a super-cluster, a cluster of one server without JetStream needs no route port, although the others do. */

@@ -86,14 +86,15 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
 
     /** Like {@link #findClusterFor(StreamSpec)}, but takes one of the given clusters only if no other will do. */
     public String findClusterFor(StreamSpec stream, List<String> lastChoices) {
-        List<String> clusters = backbone.clusterNames().stream()
-                .sorted(Comparator.comparing(lastChoices::contains))
-                .toList();
-        return source.placementCluster(stream)
-                .or(() -> clusters.stream()
-                        .filter(cluster -> canHold(cluster, stream))
-                        .findFirst())
-                .orElse(clusters.get(0));
+        return source.placementCluster(stream).orElseGet(() -> {
+            List<String> clusters = backbone.clusterNames().stream()
+                    .sorted(Comparator.comparing(lastChoices::contains))
+                    .toList();
+            return clusters.stream()
+                    .filter(cluster -> clusters.size() == 1 || canHold(cluster, stream))
+                    .findFirst()
+                    .orElse(clusters.get(0));
+        });
     }
 
     /** Returns whether one cluster of the backbone has servers for all replicas of a stream that match its tags. */

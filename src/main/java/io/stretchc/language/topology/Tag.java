@@ -17,6 +17,9 @@ public final class Tag {
 
     /** Trims a tag and converts it to lower case. Like Go, it converts each code point regardless of its context. */
     public static String normalize(String tag) {
+        if (isPlain(tag)) {
+            return tag;
+        }
         int from = 0;
         int to = tag.length();
         while (from < to && isWhitespace(tag.charAt(from))) {
@@ -30,6 +33,17 @@ public final class Tag {
             normalized.appendCodePoint(Character.toLowerCase(tag.codePointAt(i)));
         }
         return normalized.toString();
+    }
+
+    /** Most tags need no copy, and placing streams compares each of them many times. */
+    private static boolean isPlain(String tag) {
+        for (int i = 0; i < tag.length(); i++) {
+            char c = tag.charAt(i);
+            if (c <= ' ' || c > '~' || (c >= 'A' && c <= 'Z')) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the normalized tags, sorted and without duplicates. */
@@ -60,8 +74,8 @@ public final class Tag {
      * !tag} (2.12 and later), and not {@code !jetstream}.
      */
     public static boolean matches(List<String> serverTags, List<String> placementTags) {
-        List<String> normalizedServerTags =
-                serverTags.stream().map(Tag::normalize).toList();
+        var normalizedServerTags = new ArrayList<>(serverTags);
+        normalizedServerTags.replaceAll(Tag::normalize);
         if (normalizedServerTags.contains(NO_STREAMS)) {
             return false;
         }

@@ -7,11 +7,12 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,10 +25,15 @@ final class PlanTitle {
     private static final int MAX_LISTED_CHANGES = 3;
 
     private final List<Action> actions;
+    private final Map<StreamId, Long> scalings;
     private final List<String> changes = new ArrayList<>();
 
     private PlanTitle(Plan plan) {
         actions = plan.steps().stream().map(Step::action).toList();
+        scalings = actions.stream()
+                .filter(PlanTitle::isScaling)
+                .flatMap(action -> Stream.ofNullable(action.stream()))
+                .collect(Collectors.groupingBy(stream -> stream, Collectors.counting()));
     }
 
     static String of(Plan plan) {
@@ -106,10 +112,7 @@ final class PlanTitle {
     /** A stream that is scaled more than once only gets temporary replicas, as during a rolling restart. */
     private boolean updatesStream(Action action) {
         if (isScaling(action)) {
-            return actions.stream()
-                            .filter(other -> isScaling(other) && Objects.equals(action.stream(), other.stream()))
-                            .count()
-                    == 1;
+            return scalings.getOrDefault(action.stream(), 0L) == 1;
         }
         return !action.settingChanges().isEmpty() || action.destinationTags().isPresent();
     }

@@ -53,34 +53,43 @@ record OfflineStreams(PlanningContext context, Scenario scenario, List<Step> ste
         if (scenario.lost() == null) {
             return List.of();
         }
+        boolean removesPeers = actions().anyMatch(action -> action.removedMetaPeer() != null);
         return context.offlineStreams().stream()
                 .filter(stream -> !reported.contains(stream))
-                .map(this::describe)
+                .map(stream -> removesPeers && !isDeclaredOffline(stream)
+                        ? describeUnknownLocation(stream)
+                        : describeResumption(stream))
                 .toList();
     }
 
-    private LossEntry describe(StreamId stream) {
-        OfflineClusters offline = context.offlineClusters();
-        boolean isDeclaredThere = context.declaredStreams()
+    private boolean isDeclaredOffline(StreamId stream) {
+        return context.declaredStreams()
                 .find(stream.account(), stream.name())
                 .flatMap(context.topology()::placementCluster)
-                .filter(offline.names()::contains)
+                .filter(context.offlineClusters().names()::contains)
                 .isPresent();
-        String resumption = "is offline until " + offline.describe()
-                + " returns, and then resumes with the messages in its stores. It keeps its name and subjects.";
-        if (isDeclaredThere || actions().noneMatch(action -> action.removedMetaPeer() != null)) {
-            String reason = "The stream " + resumption + describeReplacement(stream);
-            return LossEntry.ofOfflineStream(stream, LossEntry.Offline.RESUMES, 0, reason);
-        }
+    }
+
+    private LossEntry describeResumption(StreamId stream) {
+        String reason = "The stream " + describeOffline() + describeReplacement(stream);
+        return LossEntry.ofOfflineStream(stream, LossEntry.Offline.RESUMES, 0, reason);
+    }
+
+    private LossEntry describeUnknownLocation(StreamId stream) {
         return LossEntry.withUnknownLocation(
                 stream,
-                offline.peers().stream().map(ServerName::text).toList(),
+                context.offlineClusters().peers().stream().map(ServerName::text).toList(),
                 "If only the removed servers had the stream, its messages are lost, and it can come back EMPTY. Otherwise it "
-                        + resumption);
+                        + describeOffline());
+    }
+
+    private String describeOffline() {
+        return "is offline until " + context.offlineClusters().describe()
+                + " returns, and then resumes with the messages in its stores. It keeps its name and subjects.";
     }
 
     private String describeReplacement(StreamId origin) {
-        return context.streams(stream -> stream.mirrors(origin))
+        return context.mirrorsOf(origin).stream()
                 .filter(mirror -> ServerFact.MIRRORS_PROMOTED.isTrueFor(context.version()) && !origin.isBucket())
                 .findFirst()
                 .map(mirror -> " " + Messages.format("""

@@ -21,9 +21,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +55,9 @@ public final class PlacementSearch {
     private final Map<Query, List<ServerName>> candidatesByQuery;
     private final Map<Query, Boolean> unavailableMatchByQuery;
 
+    /** Filled on first use. */
+    private final Map<String, SortedSet<ServerName>> hostsByCluster;
+
     public PlacementSearch(PlanningContext context, SortedMap<ServerName, List<String>> hostTags) {
         this.context = context;
         this.hostTags = new TreeMap<>(hostTags);
@@ -64,6 +67,7 @@ public final class PlacementSearch {
         cluster = null;
         candidatesByQuery = new HashMap<>();
         unavailableMatchByQuery = new HashMap<>();
+        hostsByCluster = new HashMap<>();
     }
 
     private PlacementSearch(PlacementSearch whole, @Nullable String cluster) {
@@ -73,6 +77,7 @@ public final class PlacementSearch {
         this.cluster = cluster;
         candidatesByQuery = whole.candidatesByQuery;
         unavailableMatchByQuery = whole.unavailableMatchByQuery;
+        hostsByCluster = whole.hostsByCluster;
     }
 
     /** Returns a view of this search that is limited to the cluster in which the plan leaves a stream. */
@@ -114,7 +119,15 @@ public final class PlacementSearch {
         if (cluster == null) {
             return Collections.unmodifiableSet(hostTags.keySet());
         }
-        return hostTags.keySet().stream().filter(this::covers).collect(Collectors.toCollection(TreeSet::new));
+        if (hostsByCluster.isEmpty()) {
+            hostTags.keySet()
+                    .forEach(host -> Optional.ofNullable(
+                                    context.streamClusters().ofServer(host))
+                            .ifPresent(name -> hostsByCluster
+                                    .computeIfAbsent(name, key -> new TreeSet<>())
+                                    .add(host)));
+        }
+        return Collections.unmodifiableSet(hostsByCluster.getOrDefault(cluster, Collections.emptySortedSet()));
     }
 
     /** Returns the tags that a host has in this search; empty for any other server. */
@@ -126,6 +139,7 @@ public final class PlacementSearch {
     public void putHost(ServerName server, List<String> tags) {
         hostTags.put(server, tags);
         candidatesByQuery.clear();
+        hostsByCluster.clear();
     }
 
     /** Returns those of the servers that are hosts of this search, sorted. */

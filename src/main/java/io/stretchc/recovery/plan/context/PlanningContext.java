@@ -28,10 +28,13 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.stages.replace.PendingReplacement;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,6 +93,9 @@ public final class PlanningContext {
 
     /** Computed on first use. */
     private @Nullable List<StreamAssessment> streams;
+
+    /** Computed on first use. */
+    private @Nullable Map<StreamId, List<StreamAssessment>> mirrorsByOrigin;
 
     /**
      * Creates the context of one plan.
@@ -692,6 +698,19 @@ public final class PlanningContext {
     public List<StreamAssessment> streams(List<StreamId> selection) {
         return streams(stream -> selection.isEmpty() || selection.contains(stream.id()))
                 .toList();
+    }
+
+    /** Returns the mirrors of a stream in its own account and domain. */
+    public List<StreamAssessment> mirrorsOf(StreamId origin) {
+        if (mirrorsByOrigin == null) {
+            var mirrors = new HashMap<StreamId, List<StreamAssessment>>();
+            streams()
+                    .forEach(stream -> stream.findMirroredStream()
+                            .ifPresent(mirrored -> mirrors.computeIfAbsent(mirrored, key -> new ArrayList<>())
+                                    .add(stream)));
+            mirrorsByOrigin = mirrors;
+        }
+        return mirrorsByOrigin.getOrDefault(origin, List.of());
     }
 
     public List<StreamId> streamIds(Predicate<StreamAssessment> filter) {

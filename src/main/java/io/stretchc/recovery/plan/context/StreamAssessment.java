@@ -1,7 +1,9 @@
 package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
@@ -286,10 +288,12 @@ public record StreamAssessment(
         return id.hashCode();
     }
 
-    /** Returns whether this is a mirror of that stream of its own account and domain. */
-    public boolean mirrors(StreamId origin) {
-        return account().equals(origin.account())
-                && state().config().mirror().equals(Optional.of(origin.name()))
-                && !state().config().parsed().isExternalOrigin(origin.name());
+    /** Returns the stream of its own account and domain of which this is a mirror. */
+    Optional<StreamId> findMirroredStream() {
+        ParsedStreamConfig config = state.config().parsed();
+        return config.mirror()
+                .map(StreamSource::name)
+                .filter(name -> !config.isExternalOrigin(name))
+                .map(name -> new StreamId(account(), name));
     }
 }

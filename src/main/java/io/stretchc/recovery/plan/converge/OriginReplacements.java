@@ -41,7 +41,7 @@ final class OriginReplacements {
         for (ConnectedStream origin : context.snapshot().connectedStreams()) {
             var id = new StreamId(origin.account(), origin.name());
             if (offline.contains(id)) {
-                context.streams(mirror -> mirror.mirrors(id))
+                context.mirrorsOf(id).stream()
                         .filter(mirror -> findSuccessors(mirror)
                                 .anyMatch(successor -> isChanged.test(StreamId.of(successor))
                                         && !Collections.disjoint(
