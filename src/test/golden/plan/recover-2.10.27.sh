@@ -1,5 +1,5 @@
 #!/bin/sh
-# Fail over from site us (permanently lost)
+# STRETCH: Fail over from site us (permanently lost)
 # plan sha256:987ae1633003ff28393f7c9ce10fe3cd8848e7f7ada22a6f8582d0ba353e5257
 # This plan leaves out: any edits of the topology.
 # Data at risk

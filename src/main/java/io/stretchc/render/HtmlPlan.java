@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.render.plan.LimitsText;
 import io.stretchc.render.plan.PlanChange;
 import io.stretchc.render.plan.PlanPage;
 import io.stretchc.render.plan.ServerOutcomes;
@@ -11,7 +12,6 @@ import io.stretchc.render.plan.ServerOutcomes.ServerOutcome;
 import io.stretchc.render.plan.SiteDiagrams;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 
 /**
  * Renders a plan as a self-contained HTML page for screens and for print: the summary, the changes, the data at risk,
@@ -31,18 +31,13 @@ public final class HtmlPlan {
             @JsonProperty("subject") String subject,
             @JsonProperty("details") List<String> details) {}
 
-    /** A part of a sentence that is either code or prose. */
-    private record Fragment(
-            @JsonProperty("code") boolean code,
-            @JsonProperty("text") String text) {}
-
     /** Renders the plan with the template {@code plan.html.j2}. */
     public static String render(PlanView view, HtmlTemplate template) {
-        var page = new PlanPage<>(view, Messages::escapeControls, HtmlPlan::splitAtBackticks);
+        var page = new PlanPage<>(view, Messages::escapeControls, Fragment::split);
         List<ServerOutcome> servers = ServerOutcomes.of(view);
         boolean needsDiagram = !servers.stream().allMatch(ServerOutcome::runsThroughout);
         var variables = new Variables(
-                page.buildVariables(),
+                page.buildVariables(LimitsText.of(view.plan(), TextPlan.StepDetail.GROUPS)),
                 page.listedChanges().stream().map(HtmlPlan::buildChange).toList(),
                 needsDiagram ? SiteDiagrams.layOut(servers) : List.of());
         return template.render(JsonResult.toMap(variables));
@@ -54,14 +49,5 @@ public final class HtmlPlan {
                 change.kind().colour().name().toLowerCase(Locale.ROOT),
                 Messages.escapeControls(change.subject()),
                 change.details().stream().map(Messages::escapeControls).toList());
-    }
-
-    /** Splits a sentence into fragments. Every second part is between backticks, and so is code. */
-    private static List<Fragment> splitAtBackticks(String sentence) {
-        String[] parts = Messages.escapeControls(sentence).split("`", -1);
-        return IntStream.range(0, parts.length)
-                .filter(i -> !parts[i].isEmpty())
-                .mapToObj(i -> new Fragment(i % 2 == 1, parts[i]))
-                .toList();
     }
 }

@@ -53,7 +53,8 @@ public final class ShellPlan {
 
     private String renderScript(String id) {
         var text = new StringBuilder("#!/bin/sh\n");
-        text.append("# " + Messages.escapeControls(plan.title()) + "\n# plan " + Messages.escapeControls(id) + "\n");
+        text.append("# " + Messages.escapeControls(plan.cluster() + ": " + plan.title()) + "\n# plan "
+                + Messages.escapeControls(id) + "\n");
         plan.findLeftOut().ifPresent(leftOut -> text.append("# " + Messages.escapeControls(leftOut.describe()) + "\n"));
         if (plan.needsApprovalById()) {
             PlanSummary.dataAtRisk(plan, Screen.FILE)

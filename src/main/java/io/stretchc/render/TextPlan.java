@@ -2,12 +2,12 @@ package io.stretchc.render;
 
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
-import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.defects.Defects;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.UnsafeMove;
+import io.stretchc.render.plan.LimitsText;
 import io.stretchc.render.plan.ManualScaleUp;
 import io.stretchc.render.plan.OwnerTasks;
 import io.stretchc.render.plan.PlanChange;
@@ -102,21 +102,20 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void addHeader(PlanView view, Role role) {
         Plan plan = view.plan();
-        text.add(PlanSummary.headline(plan) + "\n\n");
-        TextTable table = screen.newTable()
-                .addRow("Goal:", Messages.escapeControls(plan.title()))
-                .addRow("Cluster:", Messages.escapeControls(plan.cluster()) + " (nats-server " + plan.version() + ")");
+        text.add("Cluster " + Messages.escapeControls(plan.cluster()) + " (nats-server " + plan.version() + ")\n");
+        TextTable table = screen.newTable();
+        if (role == Role.WHOLE_PLAN) {
+            table.addRow("Plan ID:", screen.isTerminal() ? Plan.shortId(view.id()) : view.id());
+        }
+        table.addRow("Goal:", Messages.escapeControls(plan.title()));
         String technique = PlanDescriptions.describeTechnique(plan);
         if (!technique.isEmpty()) {
             table.addRow("Technique:", technique);
         }
-        if (role == Role.WHOLE_PLAN) {
-            table.addRow("Plan ID:", screen.isTerminal() ? Plan.shortId(view.id()) : view.id());
-        }
         if (view.states() != null) {
             table.addRow("Progress:", RunProgress.describe(plan.steps(), view));
         }
-        text.add(table.render(INDENT));
+        text.add(table.render(INDENT) + "\n" + PlanSummary.headline(plan) + "\n");
         if (role == Role.WHOLE_PLAN) {
             plan.findLeftOut().ifPresent(leftOut -> addParagraph(plan.withAccountNames(leftOut.describe())));
         }
@@ -140,15 +139,13 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void addSteps(PlanView view, StepDetail detail) {
         Plan plan = view.plan();
-        ApprovalLimits limits = plan.limits();
-        List<String> rules = limits == null ? List.of() : limits.describe();
-        // A single rule needs no section, so that a small change fits on one screen.
-        if (rules.size() > 1) {
+        LimitsText limits = LimitsText.of(plan, detail);
+        if (!limits.rules().isEmpty()) {
             text.add("\nLimits of the approval\n");
-            rules.forEach(rule -> addParagraph("  - ", "    ", rule));
+            limits.rules().forEach(rule -> addParagraph("  - ", "    ", rule));
         }
         text.add("\nSteps\n");
-        addParagraph(PlanSummary.describeSteps(plan) + (rules.size() == 1 ? " " + rules.get(0) : ""));
+        addParagraph(PlanSummary.describeSteps(plan) + limits.suffixOfSteps());
         // For a change of the topology, the strategy mostly repeats the list of changes.
         if (detail != StepDetail.COUNT || !plan.scenario().changesTopology()) {
             addParagraph(plan.strategy().reason());

@@ -99,6 +99,7 @@ class AwkwardTextTest {
             assertThat(succeed("show", plan, "--format", format.name()).out()).doesNotContain(" 1337 ");
         }
         succeed("show", plan, "--details");
+        succeed("show", plan, "--details", "--format", "markdown");
 
         assertThat(succeed("show", plan, "--format", "html").out()).doesNotContain("x<script>");
         String runbook =

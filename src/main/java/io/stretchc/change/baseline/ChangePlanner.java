@@ -348,7 +348,7 @@ public final class ChangePlanner {
                     .orElse(found);
         }
         if (result instanceof PlanResult.Planned found) {
-            result = withUnknownEffectsBesideLosses(found);
+            result = withUnknownEffectsBesideLosses(VanishedStreams.warn(found, input, previousTopology));
         }
         if (hosting == Hosting.LOCAL) {
             return resultOf(result);
@@ -677,10 +677,12 @@ public final class ChangePlanner {
     private List<ConfigurationChange> findConfigurationChanges(
             List<ServerChange> changes, List<ObservedConfiguration> observed, @Nullable ResolvedTopology previous) {
         var found = new ArrayList<>(ConfigurationChanges.ofServers(changes, observed));
+        found.addAll(ConfigurationChanges.ofPasswords(found, target.backbone()));
         if (previous != null && changes.stream().anyMatch(ServerChange::accountsChange)) {
             found.addAll(ConfigurationChanges.ofAccounts(comparison.accounts(running.asItRuns(previous), target)));
         }
-        return ConfigurationChanges.withUnknownEffects(found, changes, comparison.effectsOn(target));
+        return new UnreportedSettings(comparison.compiler(), snapshot, target.backbone(), installed)
+                .name(ConfigurationChanges.withUnknownEffects(found, changes, comparison.effectsOn(target)), changes);
     }
 
     private List<ServerName> filterRunning(List<ServerName> servers) {

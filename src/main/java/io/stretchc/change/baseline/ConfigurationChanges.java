@@ -8,6 +8,9 @@ import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConfigurationChange;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,6 +84,25 @@ final class ConfigurationChanges {
                                 .map(change -> ConfigurationChange.of(List.of(), change)),
                         accounts.permissions().stream().map(ConfigurationChanges::ofPermission))
                 .toList();
+    }
+
+    /** Returns a change of the accounts for each user whose password is in one of the variables that change. */
+    static List<ConfigurationChange> ofPasswords(List<ConfigurationChange> listed, ClusterModel cluster) {
+        Set<String> settings = listed.stream().map(ConfigurationChange::setting).collect(Collectors.toSet());
+        var changes = new ArrayList<ConfigurationChange>();
+        for (AccountSpec account : cluster.access().accounts()) {
+            account.users().stream()
+                    .filter(user -> user.user() != null
+                            && user.password() instanceof Password.Environment password
+                            && settings.contains(SettingChange.nameOfVariable(password.variable())))
+                    .forEach(user -> changes.add(new ConfigurationChange(
+                            List.of(),
+                            "password of user " + Messages.sanitize(user.id()) + " of " + account.name(),
+                            How.CHANGED,
+                            "",
+                            "")));
+        }
+        return changes;
     }
 
     private static ConfigurationChange ofPermission(PermissionChange change) {

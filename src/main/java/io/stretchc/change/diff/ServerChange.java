@@ -103,6 +103,11 @@ public record ServerChange(
             return new ClassifiedChange(change, verdict, ReloadGap.NONE, List.of());
         }
 
+        /** Returns whether it only says that a digest or a fingerprint differs. */
+        public boolean isOfHash() {
+            return change.kind().equals(SnapshotComparison.DIGEST) && !equals(UnreportedChanges.UNIDENTIFIED);
+        }
+
         ClassifiedChange withKeys(List<ChangedKey> changed) {
             return new ClassifiedChange(change, verdict, gap, changed);
         }

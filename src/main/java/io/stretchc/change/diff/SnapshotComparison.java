@@ -21,6 +21,7 @@ import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotComparison {
     /** The name of the change that stands for a different digest. */
-    static final String DIGEST = "configuration";
+    static final String DIGEST = ConfigurationChange.UNNAMED;
 
     private final TopologyComparison comparison;
     private final ClusterSnapshot snapshot;

@@ -3,6 +3,7 @@ package io.stretchc.change.diff;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
@@ -105,12 +106,15 @@ public record TopologyDiff(
     /** Adds a warning for each finding that the topology did not have before. */
     public TopologyDiff with(List<Diagnostic> findings, List<Diagnostic> previousFindings) {
         Set<String> known =
-                previousFindings.stream().map(f -> f.code() + f.message()).collect(Collectors.toSet());
+                previousFindings.stream().map(TopologyDiff::identify).collect(Collectors.toSet());
         return with(
                 servers,
-                findings.stream()
-                        .filter(f -> !known.contains(f.code() + f.message()))
-                        .map(f -> new SettingWarning.NewFinding(f)));
+                findings.stream().filter(f -> !known.contains(identify(f))).map(f -> new SettingWarning.NewFinding(f)));
+    }
+
+    /** The finding that counts the streams without a quorum reads differently with each stream. The fault tolerance shows those. */
+    private static String identify(Diagnostic finding) {
+        return finding.code() + (finding.code() == Code.PL116 ? "" : finding.message());
     }
 
     /** Leaves out unreachable servers, which cannot be compared, and warns of them. */

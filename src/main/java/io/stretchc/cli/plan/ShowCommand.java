@@ -47,7 +47,8 @@ public final class ShowCommand extends AbstractCommand {
 
     @Option(
             names = "--details",
-            description = "Also show the reason, checks and commands of each step, and shorten no table (text only).")
+            description =
+                    "Also show the reason, checks and commands of each step (text and markdown), and shorten no table (text).")
     private boolean details;
 
     @Option(
@@ -76,8 +77,11 @@ public final class ShowCommand extends AbstractCommand {
         if (journalFile != null && (format == Format.json || format == Format.shell)) {
             throw new UsageException("--journal requires the format text, markdown or html.");
         }
-        if ((steps || details) && format != Format.text) {
-            throw new UsageException("--steps and --details require the format text.");
+        if (steps && format != Format.text) {
+            throw new UsageException("--steps requires the format text.");
+        }
+        if (details && format != Format.text && format != Format.markdown) {
+            throw new UsageException("--details requires the format text or markdown.");
         }
         Optional<StagedPlanCodec.Saved> staged = PlanFile.findStaged(planFile, console);
         if (staged.isPresent()) {
@@ -94,10 +98,7 @@ public final class ShowCommand extends AbstractCommand {
                     .map(view::from)
                     .orElse(view);
         }
-        console.print(
-                format == Format.text
-                        ? TextPlan.render(view, console.screen(), stepDetail())
-                        : render(view, format, console.screen()));
+        console.print(render(view, format, console.screen(), stepDetail()));
         return ExitCode.OK;
     }
 
@@ -108,7 +109,7 @@ public final class ShowCommand extends AbstractCommand {
         }
         return switch (format) {
             case text -> TextStagedPlan.render(view, screen, stepDetail());
-            case markdown -> MarkdownStagedPlan.render(view);
+            case markdown -> MarkdownStagedPlan.render(view, stepDetail());
             case json -> StagedPlanCodec.json(saved);
             case html, shell -> {
                 if (saved.plan().isMirrored()) {
@@ -118,7 +119,7 @@ public final class ShowCommand extends AbstractCommand {
                     throw new UsageException(
                             "A plan that begins with a replacement has the formats text, markdown and json.");
                 }
-                yield render(view.toFirstStage(), format, screen);
+                yield render(view.toFirstStage(), format, screen, stepDetail());
             }
         };
     }
@@ -127,13 +128,16 @@ public final class ShowCommand extends AbstractCommand {
         if (details) {
             return TextPlan.StepDetail.FULL;
         }
+        if (format == Format.markdown) {
+            return TextPlan.StepDetail.GROUPS;
+        }
         return steps || journalFile != null ? TextPlan.StepDetail.TITLES : TextPlan.StepDetail.COUNT;
     }
 
-    static String render(PlanView view, Format format, Screen screen) {
+    static String render(PlanView view, Format format, Screen screen, TextPlan.StepDetail detail) {
         return switch (format) {
-            case text -> TextPlan.render(view, screen);
-            case markdown -> MarkdownPlan.render(view);
+            case text -> TextPlan.render(view, screen, detail);
+            case markdown -> MarkdownPlan.render(view, detail);
             case json -> new PlanCodec().json(view.plan(), view.id());
             case html -> HtmlPlan.render(view, Resources.page("plan"));
             case shell -> ShellPlan.render(view);

@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.FormatString;
 import io.stretchc.platform.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -32,6 +33,30 @@ public final class Messages {
     /** Returns the sanitized value in backticks. */
     public static String quote(Object value) {
         return "`" + sanitize(value.toString()) + "`";
+    }
+
+    /**
+     * Returns a command or a value that the operator copies, unchanged, between more backticks than it has in a row.
+     * Spaces separate them from a backtick at either end.
+     */
+    public static String quoteVerbatim(String code) {
+        String delimiter = backticksNotIn(code, "`");
+        String padding = code.startsWith("`") || code.endsWith("`") ? " " : "";
+        return delimiter + padding + code + padding + delimiter;
+    }
+
+    /** Lists commands that the operator runs one after the other. */
+    public static String quoteCommands(List<String> commands) {
+        return commands.stream().map(Messages::quoteVerbatim).collect(Collectors.joining(", then "));
+    }
+
+    /** Returns a run of at least these backticks that does not occur in the code. */
+    public static String backticksNotIn(String code, String shortest) {
+        String delimiter = shortest;
+        while (code.contains(delimiter)) {
+            delimiter = delimiter + "`";
+        }
+        return delimiter;
     }
 
     /** Quotes each value and joins them with commas. A long list ends with "and N more"; an empty one is "none". */

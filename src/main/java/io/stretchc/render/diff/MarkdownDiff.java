@@ -123,7 +123,7 @@ public final class MarkdownDiff {
         String request = Messages.format("""
                 **The check fails until every critical finding is fixed or acknowledged.** To accept the risk, add %s to
                 the description of this pull or merge request, and run the check again:""", lines.size() == 1 ? "this line" : "these lines");
-        return paragraph(request)
+        return "\n" + request + "\n"
                 + codeBlock("text", lines)
                 + DiffDescriptions.describeUnmatchedIds(review)
                         .map(MarkdownDiff::paragraph)
@@ -187,10 +187,15 @@ public final class MarkdownDiff {
     private String renderChecklist() {
         var text = new TextLines().add("\n");
         if (diff.servers().stream().anyMatch(s -> s.effect() == Effect.RESTART || s.effect() == Effect.GONE)) {
-            text.addLine("- [ ] Before you stop a server manually: `stretchc ok-to-stop SERVER %s`", file);
+            text.add(renderTask("Before you stop a server manually", "stretchc ok-to-stop SERVER"));
         }
-        return text.addLine("- [ ] After the change is applied: `stretchc verify %s`", file)
+        return text.add(renderTask("After the change is applied", "stretchc verify"))
                 .toString();
+    }
+
+    private String renderTask(String occasion, String command) {
+        return "- [ ] " + Markdown.escapeSentence(occasion + ": " + Messages.quoteVerbatim(command + " " + file))
+                + "\n";
     }
 
     private static List<String> escapeSentences(List<String> sentences) {
@@ -223,13 +228,13 @@ public final class MarkdownDiff {
         return content.isEmpty() ? "" : "\n<details><summary>" + summary + "</summary>\n" + content + "\n</details>\n";
     }
 
-    private static String paragraph(String text) {
-        return "\n" + text + "\n";
+    private static String paragraph(String sentences) {
+        return "\n" + Markdown.escapeSentence(sentences) + "\n";
     }
 
     private static String codeBlock(String language, List<String> lines) {
         String fence = Markdown.fenceFor(lines);
-        return lines.isEmpty() ? "" : paragraph(fence + language + "\n" + String.join("\n", lines) + "\n" + fence);
+        return lines.isEmpty() ? "" : "\n" + fence + language + "\n" + String.join("\n", lines) + "\n" + fence + "\n";
     }
 
     private static String limitLength(String text) {

@@ -36,12 +36,8 @@ public final class MarkdownPlanPreview {
             @JsonProperty("cluster") String cluster,
             @JsonProperty("version") String version,
             @JsonProperty("reason") String reason,
-            @JsonProperty("risks") List<RiskVariables> risks,
+            @JsonProperty("risks") String risks,
             @JsonProperty("steps") List<StepVariables> steps) {}
-
-    private record RiskVariables(
-            @JsonProperty("at_risk") String atRisk,
-            @JsonProperty("streams") String streams) {}
 
     private record StepVariables(
             @JsonProperty("title") String title,
@@ -54,14 +50,17 @@ public final class MarkdownPlanPreview {
                 Markdown.escapeName(plan.cluster()),
                 plan.version().toString(),
                 Markdown.escapeSentence(plan.strategy().reason()),
-                Grouping.byKey(LossRow.ofStreams(plan), LossRow::severity).stream()
-                        .map(MarkdownPlanPreview::buildRisk)
-                        .toList(),
+                Markdown.table(
+                                List.of("At risk", "Streams"),
+                                Grouping.byKey(LossRow.ofStreams(plan), LossRow::severity).stream()
+                                        .map(MarkdownPlanPreview::buildRisk)
+                                        .toList())
+                        .stripTrailing(),
                 outlineSteps(plan));
         return Template.plain(PackagedText.read("render/plan-preview.md.j2")).render(JsonResult.toMap(variables));
     }
 
-    private static RiskVariables buildRisk(List<LossRow> rows) {
+    private static List<String> buildRisk(List<LossRow> rows) {
         String atRisk = switch (rows.get(0).severity()) {
             case TOTAL_LOSS -> "All messages: no replica survives";
             case PARTIAL_LOSS -> "The latest messages: only a minority of the replicas survives";
@@ -69,12 +68,9 @@ public final class MarkdownPlanPreview {
             case UNAVAILABLE -> "Nothing, if the site rejoins";
             case NONE -> "Nothing, because a quorum survives";
         };
-        List<String> names = rows.stream()
-                .map(LossRow::name)
-                .sorted()
-                .map(Markdown::escapeName)
-                .toList();
-        return new RiskVariables(atRisk, Messages.joinAbbreviated(names, MAX_STREAM_NAMES, MAX_STREAM_NAMES));
+        List<String> names = rows.stream().map(LossRow::name).sorted().toList();
+        return List.of(
+                atRisk, Markdown.escapeName(Messages.joinAbbreviated(names, MAX_STREAM_NAMES, MAX_STREAM_NAMES)));
     }
 
     /** Returns one entry for each group of steps, except that consecutive steps for streams share one. */

@@ -1,15 +1,25 @@
 package io.stretchc.render.plan;
 
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.render.Screen;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a plan does to one server, stream or leader. Names are not escaped.
  *
  * @param subject the object with its type, such as {@code stream APP/foo}
  * @param details one entry for each operation or setting, with the old and the new value if the plan records both
+ * @param server the declared server that gets a new configuration; null for any other change
  */
-public record PlanChange(Kind kind, String subject, List<String> details) {
+public record PlanChange(
+        Kind kind,
+        String subject,
+        List<String> details,
+        @Nullable ServerName server) {
+    PlanChange(Kind kind, String subject, List<String> details) {
+        this(kind, subject, details, null);
+    }
 
     /** The kinds of change, in the order in which they are listed. */
     public enum Kind {

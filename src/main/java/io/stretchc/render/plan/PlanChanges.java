@@ -1,10 +1,14 @@
 package io.stretchc.render.plan;
 
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.render.plan.PlanChange.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,8 +29,9 @@ import java.util.stream.Stream;
 public record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValues) {
 
     public static PlanChanges of(Plan plan) {
-        Stream<PlanChange> ofSteps =
-                plan.steps().stream().flatMap(step -> step.action().accept(new PlanStepChanges(plan, step)).stream());
+        Stream<PlanChange> ofSteps = plan.steps().stream()
+                .filter(new IncidentalLeaderMoves(plan).negate())
+                .flatMap(step -> step.action().accept(new PlanStepChanges(plan, step)).stream());
         List<PlanChange> changes =
                 Stream.concat(findAccountChanges(plan), ofSteps).toList();
         List<PlanChange> merged = Grouping.byKey(changes, change -> List.of(change.kind(), change.subject())).stream()
@@ -42,16 +47,43 @@ public record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValu
 
     /** Returns the first changes of each kind, so that many changes of one kind do not hide the other kinds. */
     public List<PlanChange> firstOfEachKind(int limit) {
-        return Grouping.byKey(all, PlanChange::kind).stream()
+        return Grouping.byKey(rows(), PlanChange::kind).stream()
                 .flatMap(changes -> changes.stream().limit(limit))
                 .toList();
+    }
+
+    /** Servers that have the same changes share a row, unless those fit on one line. */
+    private List<PlanChange> rows() {
+        return Grouping.byKey(
+                        all,
+                        change -> change.server() == null || change.details().size() == 1
+                                ? change
+                                : List.of(change.kind(), change.details()))
+                .stream()
+                .map(PlanChanges::toRow)
+                .toList();
+    }
+
+    private static PlanChange toRow(List<PlanChange> changes) {
+        PlanChange first = changes.get(0);
+        if (changes.size() == 1) {
+            return first;
+        }
+        List<ServerName> servers = changes.stream()
+                .flatMap(change -> Stream.ofNullable(change.server()))
+                .toList();
+        return new PlanChange(
+                first.kind(),
+                Messages.formatCount(servers.size(), "server"),
+                Lists.concat(List.of("on each of " + NameLists.joinAll(servers) + ":"), first.details()));
     }
 
     /** Returns the sentences that follow a list of this many changes: what the list does not show. */
     public List<String> describeUnlisted(int listed) {
         var sentences = new ArrayList<String>();
-        if (listed < all.size()) {
-            sentences.add(PlanDescriptions.describeOmitted(all.size() - listed, "change"));
+        int omitted = rows().size() - listed;
+        if (omitted > 0) {
+            sentences.add(PlanDescriptions.describeOmitted(omitted, "change"));
         }
         if (!settingsWithoutValues.isEmpty()) {
             sentences.add(Messages.format(
@@ -67,7 +99,8 @@ public record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValu
             details.remove(detail);
             details.add(detail);
         });
-        return new PlanChange(changes.get(0).kind(), changes.get(0).subject(), List.copyOf(details));
+        PlanChange first = changes.get(0);
+        return new PlanChange(first.kind(), first.subject(), List.copyOf(details), first.server());
     }
 
     private static Stream<PlanChange> findAccountChanges(Plan plan) {
@@ -89,7 +122,7 @@ public record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValu
                 .forEach(change ->
                         recorded.add(change.servers().isEmpty() ? Scenario.Converge.ACCOUNTS : change.setting()));
         return converge.settings().stream()
-                .filter(setting -> !recorded.contains(setting))
+                .filter(setting -> !recorded.contains(setting) && !setting.equals(ConfigurationChange.UNNAMED))
                 .toList();
     }
 }

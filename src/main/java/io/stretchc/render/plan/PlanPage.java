@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
-import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.LeftOut;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.repair.defects.Defects;
@@ -43,7 +42,7 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
             @JsonProperty("owner_tasks") List<OwnerVariables<S>> ownerTasks,
             @JsonProperty("warnings") List<S> warnings,
             @JsonProperty("limits") List<S> limits,
-            @JsonProperty("step_summary") String stepSummary,
+            @JsonProperty("step_summary") S stepSummary,
             @JsonProperty("duration") String duration,
             @JsonProperty("reason") S reason,
             @JsonProperty("repairs") List<S> repairs,
@@ -96,7 +95,7 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
             @JsonProperty("undo") S undo) {}
 
     record ManualStepVariables<S>(
-            @JsonProperty("id") String id,
+            @JsonProperty("id") S id,
             @JsonProperty("label") String label,
             @JsonProperty("instructions") S instructions,
             @JsonProperty("commands") List<String> commands,
@@ -107,9 +106,9 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
         return PlanChanges.of(view.plan()).firstOfEachKind(MAX_ROWS);
     }
 
-    public Variables<S> buildVariables() {
+    public Variables<S> buildVariables(LimitsText limits) {
         Plan plan = view.plan();
-        ApprovalLimits limits = plan.limits();
+
         var stepNotes = new ArrayList<String>();
         Defects.announce(plan).ifPresent(stepNotes::add);
         stepNotes.add(PlanDescriptions.CONTEXTS_NOTE);
@@ -126,8 +125,8 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
                         .map(this::buildOwnerTasks)
                         .toList(),
                 formatAll(plan.warnings()),
-                formatAll(limits == null || plan.isEmpty() ? List.of() : limits.describe()),
-                formatName.apply(PlanSummary.describeSteps(plan)),
+                formatAll(limits.rules()),
+                formatSentence.apply(PlanSummary.describeSteps(plan) + limits.suffixOfSteps()),
                 PlanTimeEstimate.describe(plan),
                 formatSentence.apply(plan.strategy().reason()),
                 formatAll(
@@ -208,7 +207,7 @@ public record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Funct
     private ManualStepVariables<S> buildManualStep(Step step) {
         List<String> commands = step.byHand().commands();
         return new ManualStepVariables<>(
-                Messages.escapeControls(step.id().text()),
+                formatSentence.apply(Messages.quoteVerbatim(step.id().text())),
                 PlanDescriptions.labelInstructions(step),
                 formatSentence.apply(step.byHand().instructions()),
                 commands.stream().map(Messages::escapeControls).toList(),

@@ -195,7 +195,10 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         }
         Kind kind = action.restart() ? Kind.RESTART : Kind.CHANGE;
         return List.of(new PlanChange(
-                kind, subject(Objects.requireNonNullElse(action.role(), Role.SERVER), action.server()), details));
+                kind,
+                subject(Objects.requireNonNullElse(action.role(), Role.SERVER), action.server()),
+                details,
+                action.role() == null ? action.server() : null));
     }
 
     @Override
@@ -271,7 +274,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return change(
                 Kind.ADD,
                 subject(action.stream()),
-                "replicas: " + action.replicas() + ", placement: "
+                "create empty, replicas: " + action.replicas() + ", placement: "
                         + NameLists.joinPlacement(action.tags(), action.cluster()));
     }
 
@@ -431,7 +434,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         String setting = change.setting();
         String before = change.before();
         String after = change.after();
-        if (before.isEmpty() && after.isEmpty()) {
+        if (!change.summary().isEmpty()) {
+            return change.summary();
+        }
+        // Equal values are placeholders, as for a password.
+        if (before.equals(after)) {
             return setting + ": " + change.how().word();
         }
         // The values of a changed list are only the items that it loses and gains.

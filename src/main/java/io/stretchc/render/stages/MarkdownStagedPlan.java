@@ -13,14 +13,14 @@ import java.util.List;
 public final class MarkdownStagedPlan {
     private MarkdownStagedPlan() {}
 
-    public static String render(StagedPlanView view) {
+    /** Renders the plan, with this much of the steps of each stage. */
+    public static String render(StagedPlanView view, TextPlan.StepDetail detail) {
         StagedPlan plan = view.plan();
         if (plan.isEmpty()) {
             return "No changes. The mirrored clusters match the topology.\n";
         }
-        var text = new StringBuilder("# " + Markdown.escapeName(plan.title()) + "\n\n");
-        text.append(view.nameOfClusters() + ": " + Markdown.escapeName(plan.cluster()) + ". Plan ID: `" + view.id()
-                + "`\n");
+        var text = new StringBuilder("# " + Markdown.escapeName(plan.cluster() + ": " + plan.title()) + "\n\n");
+        text.append("Plan ID: `" + view.id() + "`\n");
         plan.findLeftOut().ifPresent(leftOut -> text.append("\n" + Markdown.escapeSentence(leftOut.describe()) + "\n"));
         text.append("\n## Stages\n\n");
         for (int i = 0; i < plan.stages().size(); i++) {
@@ -35,7 +35,7 @@ public final class MarkdownStagedPlan {
         appendList(text, "Consumers", view.describeConsumers());
         appendList(text, "Warnings", plan.warnings());
         appendList(text, "Limits of the approval", new ApprovalRules(plan).describe());
-        plan.stages().forEach(stage -> appendPlan(text, stage));
+        plan.stages().forEach(stage -> appendPlan(text, stage, detail));
         if (view.file().isEmpty()) {
             return text.toString();
         }
@@ -60,10 +60,10 @@ public final class MarkdownStagedPlan {
         }
     }
 
-    private static void appendPlan(StringBuilder text, Stage stage) {
+    private static void appendPlan(StringBuilder text, Stage stage, TextPlan.StepDetail detail) {
         Plan plan = StagedPlanView.findShownPlan(stage).orElse(null);
         if (plan != null) {
-            String rendered = TextPlan.renderStage(plan, Screen.FILE, TextPlan.StepDetail.TITLES);
+            String rendered = TextPlan.renderStage(plan, Screen.FILE, detail);
             String fence = Markdown.fenceFor(rendered.lines().toList());
             text.append(
                     "\n## " + Markdown.escapeName(stage.title()) + "\n\n" + fence + "text\n" + rendered + fence + "\n");

@@ -44,7 +44,7 @@ public record StagedPlanView(
     }
 
     String nameOfClusters() {
-        return plan.isMirrored() ? "Clusters" : "Cluster";
+        return plan.isMirrored() ? "Mirrored clusters" : "Cluster";
     }
 
     /** Returns the command that applies the plan, with the approvals that it needs. */

@@ -35,11 +35,10 @@ public final class TextStagedPlan {
 
     private String render() {
         StagedPlan plan = view.plan();
-        text.add("Plan: " + Messages.escapeControls(plan.title()) + ".\n\n");
-        text.add(screen.newTable()
-                .addRow(view.nameOfClusters() + ":", Messages.escapeControls(plan.cluster()))
-                .addRow("Plan ID:", screen.isTerminal() ? Plan.shortId(view.id()) : view.id())
-                .render(INDENT));
+
+        text.add(view.nameOfClusters() + " " + Messages.escapeControls(plan.cluster()) + "\n");
+        text.add(INDENT + "Plan ID:  " + (screen.isTerminal() ? Plan.shortId(view.id()) : view.id()) + "\n");
+        text.add("\nPlan: " + Messages.escapeControls(plan.title()) + ".\n");
         plan.findLeftOut()
                 .ifPresent(leftOut ->
                         text.add(screen.wrapParagraph(INDENT, INDENT, Messages.escapeControls(leftOut.describe()))));

@@ -10,6 +10,7 @@ import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.render.PlanView;
 import io.stretchc.render.Screen;
+import io.stretchc.render.TextPlan;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -140,7 +141,7 @@ class ForgedPlanTest {
         if (reading instanceof PlanCodec.Reading.Good good) {
             PlanView view = new PlanView(good.plan(), good.id(), "plan.yaml");
             for (ShowCommand.Format format : ShowCommand.Format.values()) {
-                assertThatCode(() -> ShowCommand.render(view, format, Screen.FILE))
+                assertThatCode(() -> ShowCommand.render(view, format, Screen.FILE, TextPlan.StepDetail.FULL))
                         .as("%s as %s", edit.place(), format)
                         .doesNotThrowAnyException();
             }

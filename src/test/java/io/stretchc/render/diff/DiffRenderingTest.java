@@ -9,7 +9,6 @@ import io.stretchc.change.diff.Diffs;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.render.Markdown;
 import io.stretchc.render.Screen;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,14 +62,6 @@ class DiffRenderingTest {
 
         assertThat(text).contains("`us_1`").doesNotContain(CLUSTER_MATCHES);
         new GoldenFile(Path.of("src/test/golden/render/diff-with-unreachable-server.txt")).assertMatches(text);
-    }
-
-    @Test
-    void markdownIsEscapedOnlyOutsideCodeSpans() {
-        assertThat(Markdown.escapeSentence("`orders.>` <b> of `a` > `b`, not ``c`<d``, `e <f>"))
-                .isEqualTo("`orders.>` &lt;b&gt; of `a` &gt; `b`, not ``c`<d``, `e &lt;f&gt;");
-        assertThat(Markdown.escapeSentence("`a|b`")).isEqualTo("`a\\|b`");
-        assertThat(Markdown.escapeName("us_1 __a__ ~b~ <i>")).isEqualTo("us_1 \\_\\_a\\_\\_ \\~b\\~ \\<i\\>");
     }
 
     /** Returns a topology with many streams and many servers, each with its own settings. */

@@ -28,7 +28,8 @@ class MirroredPlanGoldenTest {
     @ParameterizedTest
     @EnumSource
     void markdown(Situation situation) throws StretchcException {
-        golden(situation, ".md").assertMatches(MarkdownStagedPlan.render(viewOf(situation)));
+        golden(situation, ".md")
+                .assertMatches(MarkdownStagedPlan.render(viewOf(situation), TextPlan.StepDetail.GROUPS));
     }
 
     private static StagedPlanView viewOf(Situation situation) throws StretchcException {

@@ -11,16 +11,19 @@ import io.stretchc.recovery.plan.LossEntry.Impact;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.steps.Trait;
 import io.stretchc.render.HtmlPlanTest;
 import io.stretchc.render.MarkdownPlan;
 import io.stretchc.render.PlanView;
 import io.stretchc.render.Screen;
+import io.stretchc.render.ShellPlan;
 import io.stretchc.render.TextPlan;
 import io.stretchc.render.TextPlan.StepDetail;
 import io.stretchc.render.plan.LossRow.Severity;
 import io.stretchc.render.plan.PlanChange.Kind;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,11 +41,37 @@ class PlanSummaryTest {
                         tuple(Kind.ADD, "arbiter emea_4"),
                         tuple(Kind.CHANGE, "stream APP/foo"),
                         tuple(Kind.CHANGE, "stream APP/em2"),
-                        tuple(Kind.MOVE_LEADER, "meta leader"),
                         tuple(Kind.DELETE, "server us_1"),
                         tuple(Kind.DELETE, "server us_2"),
                         tuple(Kind.DELETE, "server us_3"),
                         tuple(Kind.DELETE, "arbiter emea_4"));
+    }
+
+    @Test
+    void aLeaderMoveIsAChangeOnlyIfNoOtherStepCausesIt() {
+        Plan failover = LostSite.recover("2.10.27");
+        Plan leadersOnly = failover.withSteps(failover.steps().stream()
+                .filter(step -> step.action().is(Trait.MOVES_LEADER))
+                .toList());
+
+        assertThat(PlanChanges.of(failover).count(Kind.MOVE_LEADER)).isZero();
+        assertThat(PlanChanges.of(leadersOnly).all())
+                .extracting(PlanChange::subject)
+                .containsExactly("meta leader");
+    }
+
+    @Test
+    void everyFormatBeginsWithTheClusterAndThePlanId() {
+        var view = new PlanView(LostSite.recover("2.10.27"), "sha256:0123456789ab", "plan.yaml");
+        String html = HtmlPlanTest.renderPage(view);
+
+        assertThat(List.of(
+                        TextPlan.render(view),
+                        MarkdownPlan.render(view),
+                        ShellPlan.render(view),
+                        html.substring(html.indexOf("<h1>"))))
+                .allSatisfy(text -> assertThat(text.lines().limit(3).collect(Collectors.joining()))
+                        .containsSubsequence("STRETCH", view.id()));
     }
 
     @Test

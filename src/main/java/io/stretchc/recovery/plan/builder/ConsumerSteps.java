@@ -7,6 +7,7 @@ import io.stretchc.compiler.compile.ConsumerRequests;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.context.ManualUpdate;
 import io.stretchc.recovery.steps.ConsumerAction;
@@ -58,7 +59,9 @@ public final class ConsumerSteps {
                     commands.forConsumer(stream, consumer, "edit --interactive"), updates));
         }
         if (updates.size() < changes.size()) {
-            instructions.add("run `" + commands.pauseConsumer(stream, consumer, StreamEdit.apply("{}", changes)) + "`");
+            instructions.add("run "
+                    + Messages.quoteVerbatim(
+                            commands.pauseConsumer(stream, consumer, StreamEdit.apply("{}", changes))));
         }
         return draft(new EditConsumer(stream, consumer, changes))
                 .ensures(new ConsumerCondition.ConsumerConfigured(stream, consumer, changes, currentReplicas))

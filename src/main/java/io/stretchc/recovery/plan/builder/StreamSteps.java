@@ -128,8 +128,8 @@ public final class StreamSteps {
 
     private String describeCancellingMove(StreamAssessment stream) {
         String subject = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE." + stream.account() + "." + stream.name();
-        return "; error 10124 means that an earlier move is unfinished: cancel it with `"
-                + commands.inSystemAccount("request", subject, "") + "`, and repeat the command";
+        return "; error 10124 means that an earlier move is unfinished: cancel it with "
+                + Messages.quoteVerbatim(commands.inSystemAccount("request", subject, "")) + ", and repeat the command";
     }
 
     /**
@@ -178,8 +178,8 @@ public final class StreamSteps {
                 : new StreamWithoutPeer(stream.id(), peer.id());
         String nameOrId = name == null ? peer.id() : name.text();
         String stepDownAdvice = reachable
-                ? "if " + nameOrId + " is the stream leader, first run `" + commands.stepDown(stream.id(), List.of())
-                        + "`; "
+                ? "if " + nameOrId + " is the stream leader, first run "
+                        + Messages.quoteVerbatim(commands.stepDown(stream.id(), List.of())) + "; "
                 : "";
         String failureAdvice = ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(context.version())
                 ? "is known yet: repeat the command"
@@ -407,7 +407,7 @@ public final class StreamSteps {
                 .requires(new MetaLeaderElected())
                 .ensures(new StreamCurrent(stream, 1, 0))
                 .disruptive("set `retention: limits`")
-                .manually("run `" + commands.forStream(stream, "edit -f --retention=interest") + "`")
+                .manually("run " + Messages.quoteVerbatim(commands.forStream(stream, "edit -f --retention=interest")))
                 .addWithReason(
                         "The stream was created with limits retention, to keep its copies until it had its consumers.");
     }
@@ -420,7 +420,7 @@ public final class StreamSteps {
                 .requires(new MetaLeaderElected())
                 .ensures(new StreamCurrent(stream, 1, 0))
                 .irreversible()
-                .manually("run `" + commands.forStream(stream, "seal -f") + "`")
+                .manually("run " + Messages.quoteVerbatim(commands.forStream(stream, "seal -f")))
                 .addWithReason("The topology declares the stream sealed. " + SEALING_IS_PERMANENT);
     }
 
@@ -539,7 +539,7 @@ public final class StreamSteps {
         return draft(verb, EditStream.of(stream, List.of(change)))
                 .requires(new MetaLeaderElected())
                 .ensures(new StreamCurrent(stream, 1, 0))
-                .manually("run `" + commands.updateStream(stream, ".config | " + jqFilter) + "`");
+                .manually("run " + Messages.quoteVerbatim(commands.updateStream(stream, ".config | " + jqFilter)));
     }
 
     // Mirrors and sourcing streams

@@ -50,13 +50,15 @@ public record ManualUpdate(List<String> options, String remark) {
     public static String describeInteractiveEdit(String command, List<StreamSettingChange> changes) {
         return changes.stream()
                 .map(ManualUpdate::describeEdit)
-                .collect(
-                        Collectors.joining(", ", "run `" + command + "`, and in the editor ", "; change nothing else"));
+                .collect(Collectors.joining(
+                        ", ",
+                        "run " + Messages.quoteVerbatim(command) + ", and in the editor ",
+                        "; change nothing else"));
     }
 
     private static String describeEdit(StreamSettingChange change) {
         return change.after().isEmpty()
                 ? "remove `" + change.setting() + "`"
-                : "set `" + change.setting() + "` to `" + change.after() + "`";
+                : "set `" + change.setting() + "` to " + Messages.quoteVerbatim(change.after());
     }
 }

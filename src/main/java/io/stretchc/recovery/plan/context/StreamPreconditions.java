@@ -202,11 +202,12 @@ final class StreamPreconditions {
                     Reason.STREAM_NOT_SETTLED,
                     problem + " " + Messages.format("""
                             nats-server does not add the missing peers of `%s`, and its account has no credentials.""", stream.id()),
-                    "Have its owner run `" + owner.scaleDown(stream.peers().size())
-                            + "` and, if enough servers match its placement, `"
-                            + String.join(
-                                    "`, then `", owner.scale(stream.peers().size(), stream.replicas()))
-                            + "`. Then run this command again."));
+                    "Have its owner run "
+                            + Messages.quoteVerbatim(
+                                    owner.scaleDown(stream.peers().size()))
+                            + " and, if enough servers match its placement, "
+                            + Messages.quoteCommands(owner.scale(stream.peers().size(), stream.replicas()))
+                            + ". Then run this command again."));
         }
         return List.of(Refusal.of(Reason.STREAM_NOT_SETTLED, """
                 %s

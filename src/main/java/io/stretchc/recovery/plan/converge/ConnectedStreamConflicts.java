@@ -61,8 +61,8 @@ final class ConnectedStreamConflicts {
             return "first give it more replicas with the topology of that cluster, and run this command again. "
                     + UnsafeMove.ONLY_BY_APPLY;
         }
-        return "remove it from the topology of that cluster, and run `" + formatMove(declared)
-                + "`. When the move has ended, run this command again.";
+        return "remove it from the topology of that cluster, and run " + Messages.quoteVerbatim(formatMove(declared))
+                + ". When the move has ended, run this command again.";
     }
 
     /** An empty tag removes those of the other cluster's placement. */

@@ -363,7 +363,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
         List<String> options = Lists.concat(
                 CliCommands.clusterOptions(context.cluster().clusterNames().get(0)), List.of("--tag="));
-        return "Or let its owner move it: `" + CliCommands.forOwner("edit -f", options, stream.name()) + "`.";
+        return "Or let its owner move it: "
+                + Messages.quoteVerbatim(CliCommands.forOwner("edit -f", options, stream.name())) + ".";
     }
 
     private void checkPartialChangeHasEnoughServers(StreamAssessment stream) {
@@ -414,7 +415,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         streamEdits.forEach(edit -> edit.addReleasingStep(steps, findings, claims));
         List<StreamSpec> missingStreams = findMissingStreams();
         missingStreams.forEach(this::createStream);
-        warnAboutEmptyStreams(missingStreams);
+
         streamEdits.forEach(edit -> edit.addRemainingStep(steps, findings, claims));
         context.streams(stream -> !keepsPlacement(stream) && canChangePeers(stream))
                 .forEach(this::moveToGoal);
@@ -631,16 +632,6 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         } else {
             steps.streams().restore(id, spec.replicas(), tags, backup).addWithReason(reason);
             findings.addLoss(LossEntry.withoutSurvivor(id, spec.replicas(), "").restoredFrom(backup));
-        }
-    }
-
-    private void warnAboutEmptyStreams(List<StreamSpec> created) {
-        List<StreamId> empty = created.stream()
-                .map(StreamId::of)
-                .filter(stream -> !context.input().backups().containsKey(stream))
-                .toList();
-        if (!empty.isEmpty()) {
-            findings.warn(new DataWarning.StreamsCreatedEmpty(empty));
         }
     }
 

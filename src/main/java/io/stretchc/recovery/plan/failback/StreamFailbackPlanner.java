@@ -262,9 +262,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                     Messages.format(
                             "Stream `%s` needs its replicas on stand-ins, and cannot move them while it lacks others.",
                             stream.id()),
-                    "Have its owner run `"
-                            + new OwnerEdits(context, stream)
-                                    .scaleDown(stream.holders().size()) + "`, then run this command again."));
+                    "Have its owner run "
+                            + Messages.quoteVerbatim(new OwnerEdits(context, stream)
+                                    .scaleDown(stream.holders().size())) + ", then run this command again."));
         }
     }
 

@@ -282,7 +282,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 : " Then run this command again, because a last replica needs a restart on this version.";
         return systemAccountRecovery.commandsForUnavailableStreams().entrySet().stream()
                 .map(account -> " To make the streams of account " + Messages.quote(account.getKey())
-                        + " writable, its owner must run `" + String.join(" && ", account.getValue()) + "`." + followUp)
+                        + " writable, its owner must run "
+                        + Messages.quoteVerbatim(String.join(" && ", account.getValue())) + "." + followUp)
                 .collect(Collectors.joining());
     }
 

@@ -12,6 +12,7 @@ import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.MessageCount;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.MessageEffect.Cause;
@@ -212,8 +213,8 @@ final class ConsumerEffects {
                 Outcome.STRANDED,
                 Cause.GROUP_CHANGED,
                 MessageCount.UNKNOWN,
-                "To have them delivered, run `" + stepDown
-                        + "` after this plan. If the consumer has one replica, restart its server.");
+                "To have them delivered, run " + Messages.quoteVerbatim(stepDown)
+                        + " after this plan. If the consumer has one replica, restart its server.");
     }
 
     private Stream<MessageEffect> findRedelivered() {

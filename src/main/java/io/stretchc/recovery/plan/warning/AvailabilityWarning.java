@@ -50,8 +50,8 @@ public sealed interface AvailabilityWarning extends PlanWarning {
         public String text() {
             String failback = commands.isEmpty()
                     ? "The failback scales it up again."
-                    : "It is not in the topology, so scale it up manually after the failback: `"
-                            + String.join("`, then `", commands) + "`.";
+                    : "It is not in the topology, so scale it up manually after the failback: "
+                            + Messages.quoteCommands(commands) + ".";
             return Messages.format(
                     "Stream `%s` is scaled down from %s to %s, because too few servers survive. %s",
                     stream, replicas, Messages.formatCount(finalReplicas, "replica"), failback);

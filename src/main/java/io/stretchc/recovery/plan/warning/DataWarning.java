@@ -98,7 +98,7 @@ public sealed interface DataWarning extends PlanWarning {
         @Override
         public String text() {
             String allPlaces = places.stream()
-                    .map(place -> "`" + Messages.escapeControls(place) + "`")
+                    .map(place -> Messages.quoteVerbatim(Messages.escapeControls(place)))
                     .collect(Collectors.joining(", "));
             String copy = ShellWord.quote(directory);
             return Messages.format("""

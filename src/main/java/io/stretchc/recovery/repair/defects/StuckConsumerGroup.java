@@ -125,7 +125,8 @@ final class StuckConsumerGroup extends Defect {
             return text;
         }
         String removal = CliCommands.forOwner("cluster peer-remove -f", List.of(), stream.name(), behind.get(0));
-        return text + " It cannot be scaled by itself. Run `" + removal + "` in its account, then plan and apply.";
+        return text + " It cannot be scaled by itself. Run " + Messages.quoteVerbatim(removal)
+                + " in its account, then plan and apply.";
     }
 
     private static List<String> findPeersWithoutProgress(

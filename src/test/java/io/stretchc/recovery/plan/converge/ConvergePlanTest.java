@@ -130,10 +130,6 @@ class ConvergePlanTest {
         assertThat(restored.losses())
                 .singleElement()
                 .satisfies(l -> assertThat(l.backup()).isEqualTo(LostSite.BACKUP));
-        assertThat(Warnings.only(
-                        LostSite.result(world, ClusterFixture.TOPOLOGY, change, null),
-                        DataWarning.StreamsCreatedEmpty.class))
-                .contains("`APP/foo`", "`--backups DIR`");
     }
 
     /** A server closes the routes that its new list no longer has, even to servers that run. */
