@@ -111,6 +111,8 @@ public final class ComparableSettings {
                 value.toString().startsWith("/")
                         && other.getOrDefault(name, "/").toString().startsWith("/");
             case "max_memory_store", "max_file_store", "accounts" -> other.containsKey(name);
+            // In operator mode, an included file or the JWT of the operator can name it.
+            case "system_account" -> other.containsKey(name) || !configuration.containsKey("operator");
             case "unique_tag" -> configuration.containsKey("sync_interval") || other.containsKey("sync_interval");
             default -> true;
         };

@@ -45,6 +45,20 @@ class ComparableSettingsTest {
         assertDifference(reported, compiled, difference);
     }
 
+    /** In operator mode, an included file or the JWT names the system account, so the compiled file need not. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "operator: o, system_account: A | debug: false |",
+                "operator: o, system_account: A | operator: o, system_account: B | system_account changed",
+                "system_account: A | debug: false | system_account removed"
+            })
+    void theSystemAccountOfAnOperatorIsComparedIfItIsDeclared(
+            String reported, String compiled, @Nullable String difference) throws ConfException {
+        assertDifference(reported, compiled, difference);
+    }
+
     private static void assertDifference(String reported, String compiled, @Nullable String difference)
             throws ConfException {
         ConfBlock report = read(reported);

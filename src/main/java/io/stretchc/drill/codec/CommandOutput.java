@@ -5,6 +5,7 @@ import io.stretchc.cluster.status.NextStep;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.RecordMapper;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -109,13 +110,16 @@ public final class CommandOutput {
 
     private static SortedMap<String, String> violationsOf(
             Verification verification, Predicate<String> isIgnoredStream) {
-        var violations = new TreeMap<String, String>();
+        var evidence = new TreeMap<String, Set<String>>();
         for (Finding finding : verification.findings()) {
             if (finding.isViolation()
                     && finding.streamName().filter(isIgnoredStream).isEmpty()) {
-                violations.merge(finding.code(), finding.evidence(), (first, second) -> first + "; " + second);
+                evidence.computeIfAbsent(finding.code(), code -> new LinkedHashSet<>())
+                        .add(finding.evidence());
             }
         }
+        var violations = new TreeMap<String, String>();
+        evidence.forEach((code, sentences) -> violations.put(code, String.join("; ", sentences)));
         return violations;
     }
 }
