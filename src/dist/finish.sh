@@ -30,7 +30,7 @@ add_blob() {
 build_image() {
   mkdir -p "$image/blobs/sha256"
   # shellcheck disable=SC2016
-  mmdebstrap --quiet --variant=extract --include=base-files,dash,coreutils,libc-bin,kubectl \
+  mmdebstrap --quiet --variant=extract --include=base-files,dash,coreutils,libc-bin,libstdc++6,kubectl \
     --include=restic,curl,grep,ca-certificates \
     --extract-hook='cat "$1"/usr/share/ca-certificates/mozilla/*.crt >"$1/etc/ssl/certs/ca-certificates.crt"' \
     stable "$work/base.tar"
