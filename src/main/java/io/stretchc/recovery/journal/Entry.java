@@ -70,7 +70,12 @@ public sealed interface Entry {
 
             @JsonProperty("revision") @Stored(optional = true)
             String revision)
-            implements Entry {}
+            implements Entry {
+        /** Creates the entry of a run outside a pipeline and a repository. */
+        public Run(Instant at, String run, String by) {
+            this(at, run, by, "", "");
+        }
+    }
 
     /** The plan was approved: by its id, at a terminal, or, if no step is irreversible, by {@code --yes}. */
     @JsonTypeName("approved")

@@ -7,6 +7,7 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ final class IncidentalLeaderMoves implements Predicate<Step> {
         streamsWithElections = actions.stream()
                 .filter(action -> action.is(Trait.DISTURBS_LEADERS) || action.is(Trait.CREATES_STREAM))
                 .flatMap(action -> Stream.concat(Stream.ofNullable(action.stream()), action.sourcingStreams().stream()))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static boolean changesServer(Action action) {

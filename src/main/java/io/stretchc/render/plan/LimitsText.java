@@ -10,6 +10,7 @@ import io.stretchc.recovery.steps.Trait;
 import io.stretchc.render.TextPlan;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
  */
 public record LimitsText(List<String> rules, String suffixOfSteps) {
     /** What a plan allows because it, or a successor, may move a stream. */
-    private static final Set<Allowance> OF_MOVES =
-            Set.of(Allowance.MOVE_UNDECLARED_STREAMS, Allowance.INTERRUPT_NEW_CONSUMERS);
+    private static final List<Allowance> OF_MOVES =
+            List.of(Allowance.MOVE_UNDECLARED_STREAMS, Allowance.INTERRUPT_NEW_CONSUMERS);
 
     /** Returns the limits for a plan that is shown with this much of its steps. */
     public static LimitsText of(Plan plan, TextPlan.StepDetail detail) {
@@ -58,7 +59,7 @@ public record LimitsText(List<String> rules, String suffixOfSteps) {
         Set<StreamId> created = actions.stream()
                 .filter(action -> action.is(Trait.CREATES_STREAM))
                 .flatMap(action -> Stream.ofNullable(action.stream()))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         return actions.stream()
                 .filter(action -> action.is(Trait.CHANGES_REPLICAS)
                         || action.awaitsReplication()

@@ -7,7 +7,6 @@ import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.render.plan.PlanChange.Kind;
 import java.util.ArrayList;
@@ -72,10 +71,11 @@ public record PlanChanges(List<PlanChange> all, List<String> settingsWithoutValu
         List<ServerName> servers = changes.stream()
                 .flatMap(change -> Stream.ofNullable(change.server()))
                 .toList();
+        String heading = "on each of " + NameLists.joinAll(servers) + ":";
         return new PlanChange(
                 first.kind(),
                 Messages.formatCount(servers.size(), "server"),
-                Lists.concat(List.of("on each of " + NameLists.joinAll(servers) + ":"), first.details()));
+                Stream.concat(Stream.of(heading), first.details().stream()).toList());
     }
 
     /** Returns the sentences that follow a list of this many changes: what the list does not show. */
