@@ -27,6 +27,8 @@ class DiagnosticGoldenTest {
             "src/test/java/io/stretchc/cli/LargeFileTest.java",
             Code.YM107,
             "src/test/java/io/stretchc/cli/LargeFileTest.java",
+            Code.YM108,
+            "src/test/java/io/stretchc/cli/EnvironmentsTest.java",
             Code.FS105,
             "src/test/java/io/stretchc/cli/InputKindsTest.java",
             Code.FS101,

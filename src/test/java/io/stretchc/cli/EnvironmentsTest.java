@@ -66,7 +66,7 @@ class EnvironmentsTest {
         edit(base, "replicas: 3", "replica: 3");
 
         assertThat(assertInvalid(staging.toString(), write("prod.yaml", "extends: staging.yaml\n")))
-                .containsOnlyOnce(base + ":12:")
+                .containsOnlyOnce(base + ":13:")
                 .contains("replica: 3")
                 .doesNotContain("also at");
     }
@@ -78,7 +78,7 @@ class EnvironmentsTest {
 
         assertThat(Invocation.of("diff", old, staging.toString(), "--format", "github")
                         .out())
-                .contains("file=" + base + ",line=12");
+                .contains("file=" + base + ",line=13");
     }
 
     @ParameterizedTest

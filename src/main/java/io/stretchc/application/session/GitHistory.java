@@ -1,6 +1,6 @@
 package io.stretchc.application.session;
+import java.util.stream.Stream;
 
-import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,11 @@ public record GitHistory(List<Version> versions) {
                 "log", "--first-parent", "--no-show-signature", "-n" + MAX_COMMITS, "--format=%h %ct", parts[1], "--");
         try {
             return new GitHistory(new String(
-                            GitFile.runGit(Lists.concat(command, pathspecs), MAX_OUTPUT_BYTES), StandardCharsets.UTF_8)
+                            GitFile.runGit(
+                                    Stream.concat(command.stream(), pathspecs.stream())
+                                            .toList(),
+                                    MAX_OUTPUT_BYTES),
+                            StandardCharsets.UTF_8)
                     .lines()
                     .map(line -> line.split(" ", 2))
                     .map(commit -> new Version(

@@ -1,4 +1,5 @@
 package io.stretchc.application.session;
+import java.util.stream.Stream;
 
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.PeerUrls;
@@ -15,7 +16,6 @@ import io.stretchc.language.diag.Span;
 import io.stretchc.language.syntax.Inheritance;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
 import java.io.File;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +37,7 @@ public final class TopologyLoader {
         }
 
         public List<SourceText> texts() {
-            return Lists.concat(List.of(source), bases);
+            return Stream.concat(Stream.of(source), bases.stream()).toList();
         }
     }
 
