@@ -12,6 +12,6 @@ sites:
   - { name: west, servers: [{ name: w1, host: w1.example }] }
 accounts:
   - { name: SYS, system: true, users: [{ user: admin, password: { env: ADMIN_PASSWORD } }] }
-  - { name: APP }
+  - { name: APP, mirroring: true }
 streams:
   - { name: JOBS, account: APP, mirroring: false }

@@ -73,9 +73,12 @@ class HostileInputTest {
             TopologyFields.scalars(base.topology().tree()).forEach(p -> filled.add(TopologyFields.field(p)));
         }
 
-        // a leaf cluster has no sites, and is one cluster
+        // a leaf cluster has no sites and no standby, and is one cluster
+        filled.add("/leaf_clusters/[]/accounts/[]/mirroring");
         filled.add("/leaf_clusters/[]/accounts/[]/mappings/[]/site");
         filled.add("/leaf_clusters/[]/servers/[]/cluster");
+        // reaches no compiled file; EnvironmentsTest has its unusable values
+        filled.add("/extends");
         assertThat(filled).containsAll(TopologyFields.of(schema()));
     }
 

@@ -3,7 +3,9 @@ package io.stretchc.compiler.check;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Resolver;
+import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
+import io.stretchc.language.diag.Path;
 import io.stretchc.language.diag.Result;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.read.TopologyReader;
@@ -11,6 +13,7 @@ import io.stretchc.language.schema.ExtensionKeys;
 import io.stretchc.language.schema.SchemaCheck;
 import io.stretchc.language.schema.TopologyLimits;
 import io.stretchc.language.schema.TopologySchema;
+import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Inheritance;
 import io.stretchc.language.syntax.SourceDocument;
 import io.stretchc.language.syntax.YamlReader;
@@ -58,7 +61,12 @@ public record CheckedTopology(
             return unread(parsed.diagnostics());
         }
         if (written.has(Inheritance.KEY)) {
-            throw new IllegalArgumentException(written.file() + " is not merged with its base");
+            var findings = new Diagnostics(written);
+            findings.add(Code.YM108, Path.ROOT.child(Inheritance.KEY), """
+    The base of this topology is not available, because only its text was given.
+
+    Pass the path of the file instead.""");
+            return unread(findings.sorted());
         }
 
         TopologySchema topologySchema = schema.get();

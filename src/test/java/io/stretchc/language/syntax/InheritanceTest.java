@@ -1,4 +1,8 @@
 package io.stretchc.language.syntax;
+import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Diagnostic;
+import io.stretchc.compiler.check.CheckedTopology;
+import io.stretchc.Topologies;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,6 +61,14 @@ class InheritanceTest {
                     .hasSize(2)
                     .allMatch(related -> related.file().equals("base.yaml"));
         });
+    }
+
+    @Test
+    void aTextAloneCannotHaveABase() {
+        assertThat(CheckedTopology.of(Topologies::schema, "a.yaml", "extends: b.yaml\n", null)
+                        .diagnostics())
+                .extracting(Diagnostic::code)
+                .containsExactly(Code.YM108);
     }
 
     @Test
