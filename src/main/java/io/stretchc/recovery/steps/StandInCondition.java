@@ -39,7 +39,9 @@ public sealed interface StandInCondition extends Condition {
             if (!findUnprotected(snapshot).isEmpty()) {
                 return CheckResult.NO;
             }
-            return snapshot.hasAllStreamReports()
+            // The same step requires every survivor. Without any, nothing shows what was created.
+            boolean hasSurvivor = snapshot.voters().stream().anyMatch(server -> !standIns.contains(server.name()));
+            return hasSurvivor && snapshot.hasAllStreamReports()
                     ? CheckResult.YES
                     : CheckResult.unknown("not every server has reported its streams");
         }

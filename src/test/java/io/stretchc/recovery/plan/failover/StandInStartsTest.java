@@ -1,4 +1,6 @@
 package io.stretchc.recovery.plan.failover;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.cluster.snapshot.ServerState;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +11,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.approval.ApprovalCheck;
 import io.stretchc.recovery.run.approval.PlanDifferences;
 import io.stretchc.recovery.run.approval.Risks;
+import io.stretchc.recovery.steps.StandInCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -62,6 +65,17 @@ class StandInStartsTest {
     void aGroupThatALaterCreationHasCommittedIsNotBanned() {
         assertThat(bansOf(plan(lostSiteWithAges(YOUNG.plusSeconds(6), YOUNG)))).isEmpty();
         assertThat(bansOf(plan(lostSiteWithAges(YOUNG.plusSeconds(4), YOUNG)))).containsExactly("S-foo");
+    }
+
+    @Test
+    void theProtectionIsUnknownWithoutASurvivor() {
+        ClusterSnapshot snapshot = LostSite.of("2.12.15").snapshot();
+        List<ServerName> responding =
+                snapshot.voters().stream().map(ServerState::name).toList();
+        var protection =
+                new StandInCondition.YoungGroupsProtected(responding, List.of(), /* postponesSnapshots= */ false);
+
+        assertThat(protection.holds(snapshot)).isFalse();
     }
 
     @Test
