@@ -1,5 +1,4 @@
 package io.stretchc.application.session;
-import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The commits that changed a topology named {@code git:REV:path} or its bases, along the first parents of that revision.

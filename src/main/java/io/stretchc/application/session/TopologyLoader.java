@@ -1,5 +1,4 @@
 package io.stretchc.application.session;
-import java.util.stream.Stream;
 
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.PeerUrls;
@@ -20,6 +19,7 @@ import java.io.File;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

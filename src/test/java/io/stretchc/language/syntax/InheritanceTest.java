@@ -1,12 +1,12 @@
 package io.stretchc.language.syntax;
-import io.stretchc.language.diag.Code;
-import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.compiler.check.CheckedTopology;
-import io.stretchc.Topologies;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.Topologies;
+import io.stretchc.compiler.check.CheckedTopology;
+import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.diag.Result;
 import io.stretchc.language.schema.JsonView;

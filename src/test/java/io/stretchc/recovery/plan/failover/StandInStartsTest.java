@@ -1,11 +1,11 @@
 package io.stretchc.recovery.plan.failover;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.cluster.snapshot.ServerState;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.approval.ApprovalCheck;
