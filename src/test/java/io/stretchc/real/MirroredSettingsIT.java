@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Subscription;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.compiler.mirroring.MirrorFeed;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StreamId;
@@ -211,6 +212,7 @@ final class MirroredSettingsIT {
                     .path("consumers")
                     .valueStream()
                     .filter(consumer -> consumer.path("config").has("durable_name"))
+                    .filter(consumer -> !MirrorFeed.isName(consumer.path("name").asText()))
                     .forEach(consumer ->
                             configs.put(stream + "." + consumer.path("name").asText(), configOf(consumer)));
         });
