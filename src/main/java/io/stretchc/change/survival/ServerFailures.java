@@ -85,7 +85,7 @@ public record ServerFailures(
         return new LossSeverity(streamsLost, meta.outcomeOf(lost), streamsStopped, consumersHarmed);
     }
 
-    /** Finds the groups that a loss can harm, so that each combination does not cost a look at all groups. */
+    /** Finds the groups that a loss can harm, so that a combination need not check all groups. */
     private static final class GroupsByServer {
         private final IndexedGroups meta;
         private final List<IndexedGroups> withoutQuorum = new ArrayList<>();
