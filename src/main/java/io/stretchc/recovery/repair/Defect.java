@@ -9,6 +9,7 @@ import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A state that nats-server does not leave by itself, with its detection, its remedy and its text. A defect has no state
@@ -16,7 +17,7 @@ import java.util.Optional;
  * its {@link Repair}, under this contract.
  *
  * <ol>
- *   <li><b>Announced.</b> A defect is watched for only at the steps that it {@linkplain #appliesTo applies to}, and the
+ *   <li><b>Announced.</b> A defect is watched for only at the steps in its {@linkplain #scopeIn scope}, and the
  *       plan announces exactly those defects. {@code apply --exact} stops instead of repairing.
  *   <li><b>Confirmed.</b> A repair begins only after every snapshot has shown the defect for its {@link #delay}.
  *   <li><b>Guarded.</b> Each action passes the guard of planned steps, and the simulator. Otherwise the repair is withheld.
@@ -63,12 +64,15 @@ public abstract class Defect {
         this(name, "", Duration.ZERO);
     }
 
-    /** Returns whether the defect can hold up, or undo, a step of a plan. The final verification is a step too. */
-    public boolean appliesTo(Plan plan, Step step) {
-        return false;
+    /**
+     * Selects the steps of a plan that the defect can hold up, or undo. The final verification is a step too. Work out what
+     * depends on the whole plan before you return the predicate, which is asked about every step.
+     */
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> false;
     }
 
-    /** Creates the detector for one run, at a step that the defect applies to. */
+    /** Creates the detector for one run, at a step in the scope of the defect. */
     public Detector watch(RepairSite site) {
         return snapshot -> List.of();
     }

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,8 +130,8 @@ class DefectSimulationTest {
         }
 
         @Override
-        public boolean appliesTo(Plan plan, Step step) {
-            return defect.appliesTo(plan, step);
+        public Predicate<Step> scopeIn(Plan plan) {
+            return defect.scopeIn(plan);
         }
 
         @Override

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Consumers block a move in an account without credentials, where the repair of {@link ConsumerBlockedMove} cannot act. The
@@ -52,8 +53,8 @@ final class BlockedTenantMove extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return !Scopes.hasCredentials(plan, step) && Scopes.mayInterruptConsumers(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> !Scopes.hasCredentials(plan, step) && Scopes.mayInterruptConsumers(plan, step);
     }
 
     @Override

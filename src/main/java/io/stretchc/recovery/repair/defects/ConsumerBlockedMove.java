@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -76,8 +77,8 @@ final class ConsumerBlockedMove extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.hasCredentials(plan, step) && Scopes.mayInterruptConsumers(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.hasCredentials(plan, step) && Scopes.mayInterruptConsumers(plan, step);
     }
 
     @Override

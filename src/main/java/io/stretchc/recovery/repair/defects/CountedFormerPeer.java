@@ -22,6 +22,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A stream or consumer has an {@linkplain EnlargedGroup enlarged Raft group}, until its configuration is sent again. */
 final class CountedFormerPeer extends Defect {
@@ -30,8 +31,8 @@ final class CountedFormerPeer extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isVerification(step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isVerification(step);
     }
 
     @Override

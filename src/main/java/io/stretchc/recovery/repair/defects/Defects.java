@@ -53,7 +53,7 @@ public final class Defects {
     public static List<Defect> repairableBy(Plan plan) {
         return ALL.stream()
                 .filter(defect -> !ApprovalLimits.areExact(plan))
-                .filter(defect -> plan.steps().stream().anyMatch(step -> defect.appliesTo(plan, step)))
+                .filter(defect -> plan.steps().stream().anyMatch(defect.scopeIn(plan)))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import io.stretchc.recovery.steps.RepairAction.ResendConfig;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
  * The plan has scaled a stream up, and its leader has dropped the new peer since, which blocks a later step. That peer got
@@ -21,8 +22,9 @@ final class DroppedNewPeer extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return !Scopes.isVerification(step) && plan.steps().stream().anyMatch(other -> Scopes.isWait(plan, other));
+    public Predicate<Step> scopeIn(Plan plan) {
+        boolean hasWait = !Scopes.findWaits(plan).isEmpty();
+        return step -> hasWait && !Scopes.isVerification(step);
     }
 
     @Override

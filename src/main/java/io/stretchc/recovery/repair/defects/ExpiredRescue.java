@@ -12,6 +12,7 @@ import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A rescue has expired, and the survivors still have no quorum of their own. It expires after five minutes, on each server
@@ -25,8 +26,8 @@ final class ExpiredRescue extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return step.action().is(Trait.EXPIRES);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> step.action().is(Trait.EXPIRES);
     }
 
     @Override
@@ -41,9 +42,8 @@ final class ExpiredRescue extends Defect {
 
     @Override
     public Detector watch(RepairSite site) {
-        List<Step> rescues = site.plan().steps().stream()
-                .filter(step -> appliesTo(site.plan(), step))
-                .toList();
+        List<Step> rescues =
+                site.plan().steps().stream().filter(scopeIn(site.plan())).toList();
         return snapshot -> rescues.stream()
                 .filter(step -> site.progress().isDone(step.id()))
                 .reduce((earlier, later) -> later)

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +62,8 @@ final class IncompleteInterestReplica extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isVerification(step)
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isVerification(step)
                 && !plan.streamsWithUnconsumedMessagesAtRisk().isEmpty();
     }
 

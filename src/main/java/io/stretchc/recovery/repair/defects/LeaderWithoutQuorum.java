@@ -12,6 +12,7 @@ import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A meta leader has lost its quorum, but keeps its claim for up to 20 s, and its followers keep naming it. That holds up a
@@ -24,10 +25,9 @@ final class LeaderWithoutQuorum extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return plan.isFailover()
-                && !ApprovalLimits.areExact(plan)
-                && step.before().stream().anyMatch(Condition::excludesMetaLeader);
+    public Predicate<Step> scopeIn(Plan plan) {
+        boolean isRepairable = plan.isFailover() && !ApprovalLimits.areExact(plan);
+        return step -> isRepairable && step.before().stream().anyMatch(Condition::excludesMetaLeader);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,8 +32,8 @@ final class LingeringOldPeers extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(plan.version()) && Scopes.isWait(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> ServerFact.STEP_DOWN_NAMES_SUCCESSOR.isTrueFor(plan.version()) && Scopes.isWait(plan, step);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The only replica of a consumer was on a permanently lost server. It has lost its position and never gets a leader again,
@@ -34,8 +35,8 @@ final class LostConsumer extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isWait(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isWait(plan, step);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.repair.Treatment;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
  * A server that stops skips the purges that it has received and not applied, and saves a Raft snapshot past them (2.11.17
@@ -24,8 +25,9 @@ final class MissedDeletions extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return !step.action().restartedServers().isEmpty() && !plan.isFailover();
+    public Predicate<Step> scopeIn(Plan plan) {
+        boolean isFailover = plan.isFailover();
+        return step -> !isFailover && !step.action().restartedServers().isEmpty();
     }
 
     @Override

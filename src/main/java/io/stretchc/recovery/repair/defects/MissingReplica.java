@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +53,8 @@ final class MissingReplica extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isWaitOrItsVerification(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isWaitOrItsVerification(plan, step);
     }
 
     @Override

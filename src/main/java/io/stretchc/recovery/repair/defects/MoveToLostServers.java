@@ -16,6 +16,7 @@ import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * An earlier move blocks the step's move and can never end, because it leads to lost servers. Once it is cancelled, the
@@ -34,8 +35,8 @@ final class MoveToLostServers extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return step.action().destinationTags().isPresent();
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> step.action().destinationTags().isPresent();
     }
 
     @Override

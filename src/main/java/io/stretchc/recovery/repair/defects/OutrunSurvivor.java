@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A stand-in that may not campaign still raises its term at each election timeout. If the survivor has been stalled, it keeps
@@ -52,8 +53,8 @@ final class OutrunSurvivor extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return step.action().liftsBan();
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> step.action().liftsBan();
     }
 
     @Override
@@ -82,9 +83,8 @@ final class OutrunSurvivor extends Defect {
 
         Watch(RepairSite site) {
             this.site = site;
-            this.liftings = site.plan().steps().stream()
-                    .filter(step -> appliesTo(site.plan(), step))
-                    .toList();
+            this.liftings =
+                    site.plan().steps().stream().filter(scopeIn(site.plan())).toList();
         }
 
         @Override

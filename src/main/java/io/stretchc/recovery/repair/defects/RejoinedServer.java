@@ -13,6 +13,7 @@ import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +26,11 @@ final class RejoinedServer extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> removesForGood(plan, step);
+    }
+
+    private static boolean removesForGood(Plan plan, Step step) {
         Peer peer = step.action().removedMetaPeer();
         return peer != null
                 && plan.steps().stream()

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A durable consumer that a client has deleted {@linkplain ServerFact#DELETED_CONSUMERS_RETURN exists again}, because its
@@ -42,10 +43,11 @@ final class ReturnedConsumer extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isVerification(step)
-                ? ReassignedStreams.of(plan).stream().anyMatch(plan::hasCredentialsFor)
-                : Scopes.isWait(plan, step) && ReassignedStreams.of(plan).contains(step.action().stream());
+    public Predicate<Step> scopeIn(Plan plan) {
+        Set<StreamId> reassigned = ReassignedStreams.of(plan);
+        return step -> Scopes.isVerification(step)
+                ? reassigned.stream().anyMatch(plan::hasCredentialsFor)
+                : Scopes.isWait(plan, step) && reassigned.contains(step.action().stream());
     }
 
     @Override

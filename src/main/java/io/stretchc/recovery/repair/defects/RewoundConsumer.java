@@ -9,6 +9,7 @@ import io.stretchc.recovery.repair.RepairSite;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A repair or a step has left a consumer with a stale or empty replica, so that its ack floor went back. Where the server can reset
@@ -20,8 +21,8 @@ final class RewoundConsumer extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isVerification(step) || Scopes.isWait(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isVerification(step) || Scopes.isWait(plan, step);
     }
 
     @Override

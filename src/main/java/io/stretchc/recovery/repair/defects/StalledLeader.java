@@ -14,6 +14,7 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,13 +28,14 @@ final class StalledLeader extends Defect {
 
     /** A step that only awaits replicas times out before a replica counts as stalled. */
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return !Scopes.isVerification(step)
+    public Predicate<Step> scopeIn(Plan plan) {
+        boolean changesGroups = plan.steps().stream()
+                .map(Step::action)
+                .anyMatch(action -> action.is(Trait.CHANGES_MEMBERS) || action.awaitsReplication());
+        return step -> changesGroups
+                && !Scopes.isVerification(step)
                 && !step.action().awaitsReplication()
-                && !step.before().isEmpty()
-                && plan.steps().stream()
-                        .map(Step::action)
-                        .anyMatch(action -> action.is(Trait.CHANGES_MEMBERS) || action.awaitsReplication());
+                && !step.before().isEmpty();
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,8 +42,8 @@ final class StrayConsumerReplica extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isWaitOrItsVerification(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isWaitOrItsVerification(plan, step);
     }
 
     /** The health checks report a consumer with a surplus peer, but not one whose stray peer has taken the place of another. */

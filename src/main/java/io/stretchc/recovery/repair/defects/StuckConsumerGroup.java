@@ -47,8 +47,8 @@ final class StuckConsumerGroup extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isWait(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isWait(plan, step);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The leader of a moving stream has handed over before the new peers knew each other. They then count only the votes of
@@ -22,8 +23,8 @@ final class UnacquaintedPeers extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isWait(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isWait(plan, step);
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,8 +44,8 @@ final class UndercountedPeers extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isWait(plan, step) || Scopes.isVerification(step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isWait(plan, step) || Scopes.isVerification(step);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** An election has undone the last move of a leader, and a running step needs that move. */
 final class UndoneLeaderMove extends Defect {
@@ -24,8 +25,8 @@ final class UndoneLeaderMove extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return step.action().is(Trait.MOVES_LEADER);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> step.action().is(Trait.MOVES_LEADER);
     }
 
     @Override
@@ -40,9 +41,8 @@ final class UndoneLeaderMove extends Defect {
 
     @Override
     public Detector watch(RepairSite site) {
-        List<Step> moves = site.plan().steps().stream()
-                .filter(step -> appliesTo(site.plan(), step))
-                .toList();
+        List<Step> moves =
+                site.plan().steps().stream().filter(scopeIn(site.plan())).toList();
         return snapshot -> {
             var lastMoveByStream = new LinkedHashMap<Optional<StreamId>, Step>(); // the meta group has no stream
             moves.stream()

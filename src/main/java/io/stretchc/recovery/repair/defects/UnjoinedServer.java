@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,8 +44,8 @@ public final class UnjoinedServer extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return !findServersToJoin(plan, step).isEmpty()
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> !findServersToJoin(plan, step).isEmpty()
                 || !findAwaitedStarts(plan, step).isEmpty();
     }
 

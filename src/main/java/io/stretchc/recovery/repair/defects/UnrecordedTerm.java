@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The Raft term of a group is lower than the one that the meta leader knows, so the group gets no new peer until elections
@@ -34,8 +35,8 @@ final class UnrecordedTerm extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(plan.version()) && Scopes.isWait(plan, step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(plan.version()) && Scopes.isWait(plan, step);
     }
 
     @Override

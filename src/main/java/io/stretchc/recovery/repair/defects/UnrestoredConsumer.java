@@ -12,6 +12,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The repair of a consumer is still half done at the verification. A step for the consumer's stream normally finishes it,
@@ -23,8 +24,8 @@ final class UnrestoredConsumer extends Defect {
     }
 
     @Override
-    public boolean appliesTo(Plan plan, Step step) {
-        return Scopes.isVerification(step);
+    public Predicate<Step> scopeIn(Plan plan) {
+        return step -> Scopes.isVerification(step);
     }
 
     @Override

@@ -41,6 +41,7 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,7 +66,7 @@ public final class ApplySession {
     public final Engine.Setup setup;
     public final Progress progress;
     private final Executor threads;
-    private final List<Defect> defects;
+    private final Map<Defect, Predicate<Step>> defectScopes = new LinkedHashMap<>();
     /** One sentence for each invariant that is still violated at the end of the plan. */
     public final List<String> brokenInvariants = new ArrayList<>();
 
@@ -119,7 +120,7 @@ public final class ApplySession {
             CopyVerification copies,
             HaltWatch haltWatch,
             List<Defect> defects) {
-        this.defects = defects;
+        defects.forEach(defect -> defectScopes.put(defect, defect.scopeIn(setup.plan())));
         this.copies = copies;
         this.hasSuccessor = hasSuccessor;
         this.setup = setup;
@@ -160,8 +161,10 @@ public final class ApplySession {
 
     /** Returns the defects to watch for on an occasion of a step. */
     public List<Defect> defectsAt(Defect.Occasion occasion, Step step) {
-        return defects.stream()
-                .filter(defect -> defect.occasion() == occasion && defect.appliesTo(plan(), step))
+        return defectScopes.entrySet().stream()
+                .filter(scope -> scope.getKey().occasion() == occasion
+                        && scope.getValue().test(step))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
