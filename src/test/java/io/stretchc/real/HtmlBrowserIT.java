@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class HtmlBrowserIT {
     private static final Path SCREENSHOTS = Path.of("target/pictures");
+    private static final int PHONE_WIDTH = 390;
+    private static final int HEIGHT = 812;
 
     /** A script that counts the visible command blocks of steps. */
     private static final String COUNT_VISIBLE_COMMANDS =
@@ -41,17 +43,13 @@ final class HtmlBrowserIT {
         try (Browser browser = Browser.open(chromium.get(), home.resolve("profile"))) {
             for (String plan : new String[] {"recover-2.10.27", "recover-2.12.15", "upgrade-2.12.15"}) {
                 String[] scenario = plan.split("-", 2);
-                assertRenders(
+                assertPlanPage(
                         browser,
-                        writePlanPage(
-                                home,
-                                plan,
-                                PlannedScenario.of(scenario[0], scenario[1]).plan()),
-                        plan);
-                assertStepsCollapsed(browser);
+                        home,
+                        plan,
+                        PlannedScenario.of(scenario[0], scenario[1]).plan());
             }
-            assertRenders(browser, writePlanPage(home, "many", LostSite.recoverMany(2000, "2.10.27")), "many");
-            assertStepsCollapsed(browser);
+            assertPlanPage(browser, home, "many", LostSite.recoverMany(2000, "2.10.27"));
             String words = "a-name-without-any-place-to-break-it-" + "x".repeat(200);
             assertRenders(
                     browser,
@@ -65,6 +63,16 @@ final class HtmlBrowserIT {
         }
     }
 
+    private static void assertPlanPage(Browser browser, Path home, String name, Plan plan) throws Exception {
+        Path page = writePlanPage(home, name, plan);
+        assertRenders(browser, page, name);
+        assertStepsCollapsed(browser);
+        browser.show(page, PHONE_WIDTH, HEIGHT, "light");
+        assertThat(browser.evaluateNumber("document.getElementById('summary').getBoundingClientRect().bottom"))
+                .as("the cluster, the plan ID and the summary of %s need at most half the screen of a phone", name)
+                .isLessThan(HEIGHT / 2.0);
+    }
+
     private static Path writePlanPage(Path home, String name, Plan plan) throws Exception {
         Path file = Files.writeString(home.resolve(name + ".yaml"), new PlanCodec().yaml(plan));
         CommandRun shown = CommandRun.run(Map.of(), "show", file.toString(), "--format", "html");
@@ -72,13 +80,8 @@ final class HtmlBrowserIT {
         return writePage(home, name, shown.out());
     }
 
-    /**
-     * Asserts that the apply command is at the top, and that steps are grouped, collapsed on screen and expanded in
-     * print.
-     */
+    /** Asserts that steps are grouped, collapsed on screen and expanded in print. */
     private static void assertStepsCollapsed(Browser browser) throws Exception {
-        assertThat(browser.evaluateNumber("document.getElementById('summary').getBoundingClientRect().top"))
-                .isLessThan(150);
         assertThat(browser.evaluateNumber("document.querySelectorAll('.step').length"))
                 .isLessThan(20);
         assertThat(browser.evaluateNumber(COUNT_VISIBLE_COMMANDS)).isZero();
@@ -87,9 +90,9 @@ final class HtmlBrowserIT {
     }
 
     private static void assertRenders(Browser browser, Path page, String name) throws Exception {
-        for (int width : new int[] {390, 1280}) {
-            String scheme = width == 390 ? "dark" : "light";
-            browser.show(page, width, 812, scheme);
+        for (int width : new int[] {PHONE_WIDTH, 1280}) {
+            String scheme = width == PHONE_WIDTH ? "dark" : "light";
+            browser.show(page, width, HEIGHT, scheme);
 
             assertThat(browser.evaluateNumber("document.documentElement.scrollWidth"))
                     .as("%s at %d", name, width)
