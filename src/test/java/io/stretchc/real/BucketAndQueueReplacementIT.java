@@ -35,7 +35,7 @@ final class BucketAndQueueReplacementIT {
     private static final Duration WINDOW = Duration.ofSeconds(8);
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aBucketAndAQueueKeepTheirNames(@TempDir Path home) throws Exception {
         replaceUnderTheSameNames("2.15.4", home, PORTS);
     }

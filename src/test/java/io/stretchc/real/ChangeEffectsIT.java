@@ -77,7 +77,7 @@ final class ChangeEffectsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"sample", "encrypted/jetstream.encryption_key[with_prev_key]"})
-    @Tag("slow")
+    @Tag("long")
     void theTableMatchesASampleOfTheChanges(String name, @TempDir Path home) throws Exception {
         Batch batch = PROBES.batches().stream()
                 .filter(candidate -> candidate.name().equals(name))

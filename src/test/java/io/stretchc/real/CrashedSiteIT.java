@@ -40,7 +40,7 @@ final class CrashedSiteIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void everyStreamGetsItsReplicasBackBeforeTheServersNoticeTheCrash() throws Exception {
         failOverAndBack(System.getProperty("server.version", "2.12.15"));
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas lose blocks of messages of one size, so that several report the same counts and sizes. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("slow")
+@Tag("long")
 final class DifferentGapsIT {
     private static final int FIRST_PORT = 21_330;
     private static final int MESSAGES = 6;

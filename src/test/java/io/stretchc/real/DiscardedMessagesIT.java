@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * nats-server does not record which messages the limit of a subject has discarded. After a crash it applies the limit
  * again, which keeps them if the newer messages were purged.
  */
-@Tag("slow")
+@Tag("long")
 @SuppressWarnings("try") // closing a connection can be interrupted
 final class DiscardedMessagesIT {
     private static final String ADDRESS = "127.0.0.1:24540";

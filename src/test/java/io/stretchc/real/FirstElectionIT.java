@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first start of a super-cluster, on a version in which a majority of the expected peers elects a leader. */
-@Tag("slow")
+@Tag("long")
 @ExtendWith(FixedPorts.class)
 final class FirstElectionIT {
     @Test

@@ -39,7 +39,7 @@ final class HalfAppliedChangeIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aChangeIsUndoneWhileAChangedServerIsCutOff(@TempDir Path home) throws Exception {
         int port = FIRST_PORT + 30;
         try (var cluster = new EditedCluster(home, "2.10.27", port)) {
@@ -69,7 +69,7 @@ final class HalfAppliedChangeIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anUpgradeIsUndoneWhileAnUpgradedServerIsDown(@TempDir Path home) throws Exception {
         try (var cluster = new EditedCluster(home, "2.14.11", FIRST_PORT + 60)) {
             Binaries.of("2.15.4");

@@ -36,7 +36,7 @@ final class HaltedStreamIT {
     Path home;
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void otherWorkGoesOnThroughARollingRestart() throws Exception {
         try (var cluster = new FaultyCluster(SHAPE, home)) {
             fill(cluster, "storage: file");
@@ -93,7 +93,7 @@ final class HaltedStreamIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aFailoverWithoutAMetaLeaderRecoversTheOtherStreamsAndSavesTheHaltedOne() throws Exception {
         failOverBesideHaltedStream("2.15.4");
     }

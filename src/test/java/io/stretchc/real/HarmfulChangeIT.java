@@ -74,7 +74,7 @@ final class HarmfulChangeIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void lifecycleCommandsUndoAChangeAndCheckAStart(@TempDir Path home) throws Exception {
         try (var cluster = new EditedCluster(home, "2.15.4", FIRST_PORT + 90)) {
             Files.writeString(cluster.file("server.sh"), """
@@ -108,7 +108,7 @@ final class HarmfulChangeIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aLabUndoesAChange(@TempDir Path home) throws Exception {
         Operator operator = new Operator(home.resolve("operator")) {
             @Override
@@ -140,7 +140,7 @@ final class HarmfulChangeIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aReloadThatLocksClientsOutIsUndoneWithoutARestart(@TempDir Path home) throws Exception {
         try (var cluster = new EditedCluster(home, "2.15.4", FIRST_PORT + 120)) {
             Map<String, List<ProcessHandle>> before = cluster.processes();

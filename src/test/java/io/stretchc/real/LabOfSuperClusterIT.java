@@ -147,7 +147,7 @@ final class LabOfSuperClusterIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anInterruptedMoveIsNotTakenForSafe() throws Exception {
         interruptAfterMove("2.12.15");
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A consumer without a leader is not scaled down while a replica is unknown, and the way out keeps its position. */
-@Tag("slow")
+@Tag("long")
 final class LeaderlessConsumerIT {
     private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 3, 21_860);
     private static final StreamId ORDERS = new StreamId("APP", "ORDERS");

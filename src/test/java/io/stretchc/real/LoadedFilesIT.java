@@ -70,7 +70,7 @@ final class LoadedFilesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void changesAreFoundWithoutAVariable() throws Exception {
         findsChanges("2.15.4");
     }

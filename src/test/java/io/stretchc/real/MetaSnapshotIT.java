@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Without a response to RAFTZ, JSZ shows that a server has written a Raft snapshot of the meta group. */
-@Tag("slow")
+@Tag("long")
 final class MetaSnapshotIT {
     private static final int FIRST_PORT = 21_300;
     private static final ServerName SERVER = new ServerName("n1");

@@ -40,6 +40,7 @@ final class MissedPurgesIT {
     Path home;
 
     @Test
+    @Tag("long")
     void aLeaderThatMissedPurgesIsSavedAndRebuilt() throws Exception {
         try (var cluster = startCluster("deny_delete: true")) {
             makeVictimStale(cluster);
@@ -84,6 +85,7 @@ final class MissedPurgesIT {
     }
 
     @Test
+    @Tag("long")
     void aResumedRunHealsTheServerThatTheInterruptedOneRestarted() throws Exception {
         try (var cluster = startCluster("deny_delete: false")) {
             interruptRestartThatMissesPurges(cluster);
@@ -95,6 +97,7 @@ final class MissedPurgesIT {
     }
 
     @Test
+    @Tag("long")
     void aRunWithoutCredentialsStopsAtTheStaleServer() throws Exception {
         try (var cluster = startCluster("deny_delete: false")) {
             cluster.withholdAccountCredentials();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The replica that a scale-up adds to two others must know that the group has three, before it gets to lead. */
-@Tag("slow")
+@Tag("long")
 final class NewReplicaLeadsIT {
     private static final List<String> SERVERS = List.of("n1", "n2", "n3");
     private static final int FIRST_PORT = 23_800;

@@ -17,14 +17,13 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Single replicas grow to three on a version on which several empty ones can elect an empty leader. */
-@Tag("slow")
+@Tag("long")
 @DisabledOnOs(OS.WINDOWS)
 final class PrintedScaleUpIT {
     private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 3, 21_760);
     private static final List<String> SERVERS = List.of("n1", "n2", "n3");
 
     @Test
-    @Tag("long")
     void aPrintedScaleUpRunsOnlyAfterItsBackup(@TempDir Path home) throws Exception {
         assumeTrue(NatsCli.find().isPresent(), "needs the nats CLI");
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.11.17", 3, SHAPE.firstPort()), home)) {

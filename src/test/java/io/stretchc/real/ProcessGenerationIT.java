@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The process driver finds a replacement whose file has moved, because the topology now declares its generation. */
-@Tag("slow")
+@Tag("long")
 final class ProcessGenerationIT {
     private static final ServerName NAME = new ServerName("a1.1");
     private static final String VERSION = "2.12.15";

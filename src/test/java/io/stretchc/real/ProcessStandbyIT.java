@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The process driver starts a standby server with the variables of a survivor, which {@code apply} need not have. */
-@Tag("slow")
+@Tag("long")
 final class ProcessStandbyIT {
 
     private static final String VERSION = "2.12.15";

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server stops while its replicas apply purges. After its restart, they must not hold the purged messages. */
-@Tag("slow")
+@Tag("long")
 @EnabledOnOs(OS.LINUX)
 final class PurgesDuringRestartIT {
     private static final String VERSION = "2.12.15";

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * On servers started from the compiled files of a random topology, a successful {@code apply} leaves nothing to plan.
  */
-@Tag("slow")
+@Tag("long")
 @Tag("settings")
 final class RandomTopologiesIT {
     private static final int FIRST_PORT = 28_800;
@@ -29,7 +29,6 @@ final class RandomTopologiesIT {
     private Path home = Path.of("");
 
     @ParameterizedTest
-    @Tag("long")
     @CsvSource({"1, 2.10.27", "2, 2.12.15", "3, 2.14.11"})
     void thePlanAfterAnApplyIsEmptyOnOlderVersions(int seed, String version) throws IOException {
         thePlanAfterAnApplyIsEmpty(seed, version);

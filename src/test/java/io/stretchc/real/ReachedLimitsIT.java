@@ -71,6 +71,7 @@ final class ReachedLimitsIT {
 
     /** No plan can foresee that other programs fill the disks. This version derives its limit from the free space. */
     @Test
+    @Tag("long")
     @EnabledOnOs(OS.LINUX)
     void aRollingRestartStopsAtTheFirstServerThatComesBackFull() throws Exception {
         assumeTrue(

@@ -19,7 +19,7 @@ final class ReactivatedAccountIT {
     Path home;
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theReplicatedStreamOfARenewedAccountIsNamed() throws Exception {
         try (var cluster = new TenantCluster("2.10.27", home, FIRST_PORT)) {
             cluster.push("SHOP", Map.of());
@@ -35,7 +35,7 @@ final class ReactivatedAccountIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theSingleReplicaOfARestoredAccountIsNamed() throws Exception {
         try (var cluster = new TenantCluster("2.15.4", home, FIRST_PORT)) {
             cluster.push("SHOP", Map.of());

@@ -57,7 +57,7 @@ final class RefusedChangesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void allRouteAddressesChangeButNotAllServers() throws IOException {
         RefusedDeployment cluster = RefusedDeployment.start(home, PLAIN);
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code status} and {@code verify} name defects that have a repair, and the printed commands repair them. */
-@Tag("slow")
+@Tag("long")
 final class ReportedDefectsIT {
     private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 3, 21_830);
     private static final int ACKNOWLEDGED = 100;

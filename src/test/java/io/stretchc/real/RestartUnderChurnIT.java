@@ -20,7 +20,7 @@ final class RestartUnderChurnIT {
     private static final int FIRST_PORT = 30_100;
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void applicationsCauseNoAlarm(@TempDir Path home) throws Exception {
         restartUnderChurn(home, "2.15.4");
     }

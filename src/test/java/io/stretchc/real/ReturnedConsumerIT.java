@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deleted consumers that come back, because the proposal that ends their move reaches the meta leader after the deletion. */
-@Tag("slow")
+@Tag("long")
 final class ReturnedConsumerIT {
     private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 4, 23700);
     private static final String STREAMS = """

@@ -29,7 +29,7 @@ final class RewoundConsumerIT {
     private static final int PUBLISHED = 8;
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aResetRestoresThePosition(@TempDir Path home) throws Exception {
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.14.11", 3, FIRST_PORT), home)) {
             interruptAfterRewind(cluster, "limits");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the shipped script against a real S3-compatible server on loopback, and restores as the manual says. */
-@Tag("long")
+@Tag("slow")
 final class ScheduledBackupIT {
     private static final String VERSION = "2.12.15";
     private static final String TOPOLOGY = """

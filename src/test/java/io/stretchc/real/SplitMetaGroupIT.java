@@ -73,6 +73,7 @@ final class SplitMetaGroupIT {
     }
 
     @Test
+    @Tag("long")
     void aFirstDeploymentApartFromTheClusterOfAnotherTopologyFails() throws Exception {
         compile("west.yaml", topology("WEST", WEST, gatewayTo("EAST")) + ACCEPT);
         compile("t.yaml", topology("EAST", EAST, gatewayTo("WEST")) + ACCEPT);

@@ -94,6 +94,7 @@ final class StalledMoveIT {
     }
 
     @Test
+    @Tag("long")
     void theScaleUpIsUndoneAndMadeAgain(@TempDir Path home) throws Exception {
         stallScaleUp("2.11.17", Stall.BEFORE_REQUEST, "n4", home);
     }
@@ -133,6 +134,7 @@ final class StalledMoveIT {
 
     /** Whether the empty peer wins its election is a matter of chance, so the test empties the stream itself. */
     @Test
+    @Tag("long")
     void aStreamThatIsEmptiedAfterApplyWasKilledIsReportedAndRestored(@TempDir Path home) throws Exception {
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.12.15", 4, FIRST_PORT, "", DETOUR), home);
                 TestClient client = cluster.connectTo("n4")) {

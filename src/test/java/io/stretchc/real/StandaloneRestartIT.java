@@ -34,7 +34,7 @@ final class StandaloneRestartIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.4"})
-    @Tag("slow")
+    @Tag("long")
     void anApplicationThatCreatesItsStreamAgainDoesNotHideTheLoss(String version, @TempDir Path directory)
             throws Exception {
         Operator operator = createOperator(directory.resolve("operator"), version);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The outdated proposal of a consumer gives it a lost server again, after its stream has left that server. */
-@Tag("slow")
+@Tag("long")
 final class StrayConsumerReplicaIT {
     private static final int ACKNOWLEDGED = 5;
     private static final List<String> STREAM_PEERS = List.of("n1", "n2", "n3");
@@ -33,7 +33,6 @@ final class StrayConsumerReplicaIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"workqueue", "interest"})
-    @Tag("long")
     void aFailoverScalesAStreamWhoseConsumerCannotBeScaled(String retention, @TempDir Path home) throws Exception {
         try (var cluster = start(retention, home)) {
             killServerOfConsumer(cluster);
@@ -59,7 +58,6 @@ final class StrayConsumerReplicaIT {
     }
 
     @Test
-    @Tag("long")
     void theNextPlanRepairsAWorkQueueThatTheFailoverDidNotAwait(@TempDir Path home) throws Exception {
         try (var cluster = start("workqueue", home)) {
             Runnable proposal = prepareOutdatedProposal(cluster);

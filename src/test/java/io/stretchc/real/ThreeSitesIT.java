@@ -49,7 +49,7 @@ final class ThreeSitesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void everyStreamKeepsItsMessagesAndAcceptsWritesWhenASiteShutsDown() throws Exception {
         failOverAndBack(System.getProperty("server.version", "2.12.15"), cluster -> cluster.shutDown(EAST));
     }

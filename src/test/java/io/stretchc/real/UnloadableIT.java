@@ -40,7 +40,7 @@ final class UnloadableIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void upgradeIsRefusedUnlessTheTopologyRemovesALeadingWildcard(@TempDir Path home) throws Exception {
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.10.27", 3, FIRST_PORT), home)) {
             cluster.createStream("EVENTS", "subjects: ['*.events'], num_replicas: 3");
@@ -57,7 +57,7 @@ final class UnloadableIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void raisedLimitBringsBackConsumersWithTheirPositions(@TempDir Path home) throws Exception {
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.15.4", 3, FIRST_PORT), home)) {
             cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3");
