@@ -71,7 +71,12 @@ final class BackupIT {
             assertThat(exists.code()).isEqualTo(4);
             assertThat(exists.err()).contains("`acc1/orders`");
             deleteAllStreams(client);
-            lab.runOk("restore-stream", ours.toString(), "--topology", lab.topology());
+            Path declaringOrders = Files.writeString(
+                    home.resolve("orders.yaml"),
+                    Files.readString(Path.of(lab.topology())).replace("name: foo", "name: orders"));
+            assertThat(lab.runOk("restore-stream", ours.toString(), "--topology", declaringOrders.toString())
+                            .err())
+                    .contains("Warning: stream `acc1/orders`", "`stretchc plan TOPOLOGY`");
             assertThat(findDifferences(client, before, home)).isEmpty();
 
             var found = NatsCli.find();

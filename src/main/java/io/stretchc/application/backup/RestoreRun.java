@@ -134,6 +134,7 @@ public record RestoreRun(
             warnOfLeftOrigins(restores);
             for (PendingRestore pending : restores) {
                 restore(pending, accounts, new ReplicaStores(system));
+                warnOfPlacement(pending);
             }
             return ExitCode.OK;
         }
@@ -281,6 +282,14 @@ public record RestoreRun(
 
     private static List<BackupFile> filesOf(List<PendingRestore> restores) {
         return restores.stream().map(pending -> pending.backup().file()).toList();
+    }
+
+    private void warnOfPlacement(PendingRestore pending) {
+        if (topology != null) {
+            RestoredPlacement.of(pending.streamId(), pending.backup().file().restoredConfig(tags, cluster, replicas))
+                    .warnIfDeclaredOtherwise(topology.source())
+                    .ifPresent(console::say);
+        }
     }
 
     /** A mirror or a source finds its origin by name in its own account, or through the imports of that account. */

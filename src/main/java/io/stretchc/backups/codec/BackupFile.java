@@ -120,6 +120,11 @@ public record BackupFile(ObjectNode config, JsonNode state) {
      * @param replicas the number of replicas; 0 to keep the saved one
      */
     public String restoreRequest(List<String> tags, @Nullable String cluster, int replicas) {
+        return document(restoredConfig(tags, cluster, replicas)).toString();
+    }
+
+    /** Returns the configuration in a {@link #restoreRequest}. */
+    public ObjectNode restoredConfig(List<String> tags, @Nullable String cluster, int replicas) {
         ObjectNode restoredConfig = config.deepCopy();
         if (cluster != null) {
             restoredConfig.withObjectProperty("placement").put("cluster", cluster);
@@ -131,7 +136,7 @@ public record BackupFile(ObjectNode config, JsonNode state) {
         if (replicas > 0) {
             restoredConfig.put("num_replicas", replicas);
         }
-        return document(restoredConfig).toString();
+        return restoredConfig;
     }
 
     private ObjectNode document(ObjectNode configuration) {
