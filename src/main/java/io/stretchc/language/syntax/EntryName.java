@@ -30,6 +30,22 @@ public record EntryName(String kind, String value) {
         return ofFirst.isEmpty() || ofSecond.isEmpty() || ofFirst.equals(ofSecond);
     }
 
+    static boolean isRenamed(SourceNode entry) {
+        return findText(entry, "renamed_from").isPresent();
+    }
+
+    /** Returns whether {@code renamed_from} of a stream names the other entry, with or without an account. */
+    static boolean isRenamedFrom(SourceNode stream, SourceNode other) {
+        String former = findText(stream, "renamed_from").orElse("");
+        int slash = former.lastIndexOf('/');
+        boolean accountFits = slash < 0
+                ? mayShareAccount(stream, other)
+                : findText(other, "account")
+                        .map(former.substring(0, slash)::equals)
+                        .orElse(true);
+        return accountFits && of(other).map(EntryName::value).equals(Optional.of(former.substring(slash + 1)));
+    }
+
     private static Optional<String> findText(SourceNode entry, String key) {
         SourceNode.Entry found = entry instanceof SourceNode.Mapping mapping ? mapping.entry(key) : null;
         return found != null && found.value() instanceof SourceNode.Scalar scalar && scalar.kind() != ScalarKind.NULL

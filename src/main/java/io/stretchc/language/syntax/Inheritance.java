@@ -125,6 +125,8 @@ public final class Inheritance {
                             .computeIfAbsent(name, key -> new ArrayList<>())
                             .add(found));
         }
+        List<SourceNode> renamed =
+                base.items().stream().filter(EntryName::isRenamed).toList();
         Set<Integer> merged = new HashSet<>();
         for (SourceNode item : own.items()) {
             Optional<EntryName> name = EntryName.of(item);
@@ -139,10 +141,28 @@ public final class Inheritance {
             } else if (matches.size() == 1 && merged.add(matches.get(0))) {
                 items.set(matches.get(0), mergeValues(items.get(matches.get(0)), item));
             } else {
+                if (matches.isEmpty()) {
+                    rejectFormerName(item, renamed);
+                }
                 items.add(item);
             }
         }
         return new Sequence(items, own.span());
+    }
+
+    /** An entry that still has the former name of a stream would declare a second one, and keep the rename from happening. */
+    private void rejectFormerName(SourceNode item, List<SourceNode> renamed) {
+        List<Diagnostic.Related> successors = renamed.stream()
+                .filter(entry -> EntryName.isRenamedFrom(entry, item))
+                .map(entry -> new Diagnostic.Related(entry.span().fileOr(file), entry.span(), "has the new name"))
+                .toList();
+        boolean isNewStream = item instanceof Mapping mapping && mapping.entry("subjects") != null;
+        if (!successors.isEmpty() && !isNewStream) {
+            diagnostics.add(Diagnostic.of(Code.YM108, file, item.span(), successors, """
+    This entry overrides nothing, because the base has renamed its stream.
+
+    Give it the new name. To declare another stream under the former name, give it `subjects`."""));
+        }
     }
 
     private void reportAmbiguity(SourceNode item, EntryName name, List<SourceNode> candidates) {

@@ -10,6 +10,7 @@ import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.diag.Result;
 import io.stretchc.language.schema.JsonView;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,25 @@ class InheritanceTest {
                     .hasSize(2)
                     .allMatch(related -> related.file().equals("base.yaml"));
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    old   | { name: old, x: 1 }                      | true
+    old   | { name: old, account: A }                | true
+    B/old | { name: old, account: B }                | true
+    B/old | { name: old, account: A }                | false
+    old   | { name: old, account: B }                | false
+    old   | { name: old, account: A, subjects: [a] } | false
+    old   | { name: other }                          | false
+    """)
+    void anOverrideMustFollowARename(String former, String entry, boolean isError) {
+        Result<SourceDocument> merged =
+                merge("a: [{ name: new, account: A, renamed_from: " + former + " }]", "a: [" + entry + "]");
+
+        assertThat(merged.diagnostics())
+                .extracting(Diagnostic::code)
+                .isEqualTo(isError ? List.of(Code.YM108) : List.of());
     }
 
     @Test
