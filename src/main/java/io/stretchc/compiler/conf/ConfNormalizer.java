@@ -44,8 +44,9 @@ public final class ConfNormalizer {
     /** Lists that may be written as a single string. */
     private static final Set<String> LIST_SETTINGS = Set.of("server_tags", "urls", "routes");
 
+    /** From 2.14, a reload is refused if the subjects that a leaf node denies are in another order. */
     private static final Set<String> ORDERED_LISTS =
-            Set.of("cipher_suites", "curve_preferences", "certs", "certificates");
+            Set.of("cipher_suites", "curve_preferences", "certs", "certificates", "deny_imports", "deny_exports");
 
     private static final Set<String> LISTENER_BLOCKS =
             Set.of("top", "cluster", "leafnodes", "gateway", "websocket", "mqtt");

@@ -43,6 +43,7 @@ class ConfNormalizerTest {
                 "ping_interval: 5m | ping_interval: \"5m\"",
                 "accounts { a {} } | accounts { A {} }",
                 "jetstream: disabled | jetstream: enabled",
+                "leafnodes { remotes: [{ deny_import: [a, b] }] } | leafnodes { remotes: [{ deny_import: [b, a] }] }",
                 "tls { cipher_suites: [ a, b ] } | tls { cipher_suites: [ b, a ] }",
             })
     void configurationsThatAServerTreatsDifferentlyStayDifferent(String one, String other) throws ConfException {
