@@ -4,7 +4,12 @@
 #
 #   stretchc-backup.sh TOPOLOGY DIRECTORY [OPTION...]     The options are passed to `stretchc backup`.
 set -eu
+if [ $# -lt 2 ]; then
+  echo "Usage: $0 TOPOLOGY DIRECTORY [OPTION...]" >&2
+  exit 2
+fi
 topology=$1
+(umask 077 && mkdir -p "$2")
 state=$(cd "$2" && pwd)
 shift 2
 : "${RESTIC_REPOSITORY:?}"

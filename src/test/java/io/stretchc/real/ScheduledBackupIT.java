@@ -140,7 +140,6 @@ final class ScheduledBackupIT {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
         environment.put("METRICS_FILE", home.resolve("backup.prom").toString());
-        Files.createDirectories(home.resolve("backup"));
         Files.writeString(home.resolve("prod.yaml"), TOPOLOGY);
         ProcessResult compile = run(environment, "sh", "-c", "stretchc compile prod.yaml");
         assertThat(compile.isSuccess()).as("%s", compile).isTrue();
