@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * @param peakKilobytes the peak resident memory
  */
 record Measured(Duration wall, long peakKilobytes) {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     /** A command that takes this long is measured once, since warm caches make little difference to it. */
     private static final Duration SINGLE_RUN_THRESHOLD = Duration.ofSeconds(5);
 
@@ -45,8 +46,15 @@ record Measured(Duration wall, long peakKilobytes) {
     }
 
     private static Measured once(List<String> command) throws IOException, InterruptedException {
+        return once(command, Path.of("."), Set.of(0));
+    }
+
+    /** Runs a command once, which must end with one of the exit codes. */
+    static Measured once(List<String> command, Path directory, Set<Integer> exitCodes)
+            throws IOException, InterruptedException {
         long start = System.nanoTime();
         Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -59,7 +67,7 @@ record Measured(Duration wall, long peakKilobytes) {
             }
         }
         var wall = Duration.ofNanos(System.nanoTime() - start);
-        if (process.exitValue() != 0) {
+        if (!exitCodes.contains(process.exitValue())) {
             throw new IOException("ended with " + process.exitValue() + ": " + command);
         }
         return new Measured(wall, peak);
