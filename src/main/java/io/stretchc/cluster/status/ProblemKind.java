@@ -31,7 +31,7 @@ public enum ProblemKind {
     @JsonProperty("rest_silent")
     ONLY_EMPTY_REPLICAS_REACHABLE(Scope.STREAM, Severity.ERROR, "reachable replicas are empty"),
     @JsonProperty("not_there")
-    STREAM_MISSING(Scope.STREAM, Severity.ERROR, "declared but not created"),
+    STREAM_MISSING(Scope.STREAM, Severity.ERROR, "declared but missing"),
     @JsonProperty("not_listed")
     NOT_LISTED(Scope.STREAM, Severity.ERROR, "unknown to the meta leader"),
     @JsonProperty("consumer_away")

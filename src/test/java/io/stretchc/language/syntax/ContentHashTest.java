@@ -113,10 +113,10 @@ class ContentHashTest {
     @ParameterizedTest
     @CsvSource({
         "cross-region.yaml, sha256:68b400b29684685d7d7753693b1f4aca17862eb40d16cfc18dadbd059edb43d2",
-        "leaf.yaml, sha256:f1fb61278e2e17f21ff0ccdfb70f3dc21a60d7b5520bc7652939523092d750f1",
+        "leaf.yaml, sha256:6e9789f61e61b1d8eda84c4211aef602113049ff59ea80449e286c247237f772",
         "mirrored.yaml, sha256:281f16a8f338a0ccf0099ba54502f86d6272dab9cbfd68612f75064ab74f4a35",
-        "production.yaml, sha256:8ef8f3531e360b0f0d20e3b78a36afd9fc29844d2063862416acde1aae4d532f",
-        "stretch.yaml, sha256:0bc9dfe2f4e83b4fc4d45c45afad729f58d614d23825bf67009a508d56ef9bc9",
+        "production.yaml, sha256:791345a96297bb31e41e3184e4687c08d33abda8e4654e6b92d2d21c6a84a289",
+        "stretch.yaml, sha256:dafea5bd6a177c8debeaf494cf0df5e26909e484159bf3dad7b781a4b49c7914",
         "super-cluster.yaml, sha256:75650bea0ffb9dc3a6c3d8e91eecb7327eb0dac8f5bc5a75ceb1dbf9fa0ae4d0",
         "three-site.yaml, sha256:d4ba04cb12f5f9c7352160b80853a38dfde32811f2f9f4c2792edf894ea21b9a"
     })
