@@ -501,7 +501,10 @@ public final class ChangePlanner {
                     .map(this::resultOf)
                     .orElse(result));
         }
-        return Optional.of(result).filter(found -> found.plan() instanceof PlanResult.Refused);
+        // What keeps servers from changing does not matter if none must. A replacement can remove it, such as a failed
+        // copy.
+        boolean needsServers = !changing.isEmpty() || replacements.find().isPresent();
+        return Optional.of(result).filter(found -> needsServers && found.plan() instanceof PlanResult.Refused);
     }
 
     private static boolean changesReplicas(Result result) {

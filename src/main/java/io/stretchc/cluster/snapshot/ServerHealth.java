@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The result of a server's own health check, HEALTHZ, and of the check that its streams are subscribed to their subjects.
@@ -33,6 +34,12 @@ public record ServerHealth(
     /** Creates the result of HEALTHZ alone. */
     public ServerHealth(boolean answered, List<Failure> errors) {
         this(answered, errors, List.of(), /* subscriptionsUnknown= */ false);
+    }
+
+    /** Returns this result without the selected errors. */
+    public ServerHealth without(Predicate<Failure> isGone) {
+        return new ServerHealth(
+                answered, errors.stream().filter(isGone.negate()).toList(), inactiveStreams, subscriptionsUnknown);
     }
 
     /** Returns the inactive streams of a server; none if it was not checked. */

@@ -48,10 +48,12 @@ public record Forecast(PlanInput input, ClusterSnapshot observed, List<Plan> pla
     public Forecast afterReplacing(List<PendingReplacement> replacements) {
         ClusterSnapshot before = input.snapshot();
         List<StreamState> streams = before.streams();
+        List<ServerState> servers = before.servers();
         for (PendingReplacement replacement : replacements) {
             streams = replacement.forecast(streams);
+            servers = servers.stream().map(replacement::forecast).toList();
         }
-        return with(input.withSnapshot(before.with(before.servers(), before.meta(), streams)));
+        return with(input.withSnapshot(before.with(servers, before.meta(), streams)));
     }
 
     /** Returns this forecast with the input for another reading of the same topology. */

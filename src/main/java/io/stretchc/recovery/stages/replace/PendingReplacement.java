@@ -3,6 +3,8 @@ package io.stretchc.recovery.stages.replace;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ServerHealth;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.SettingChange;
@@ -182,6 +184,18 @@ public record PendingReplacement(StreamReplacement replacement, StreamState sour
                                 ? ParkedPredecessor.forecast(stream)
                                 : stream);
         return Stream.concat(others, Stream.of(forecast())).toList();
+    }
+
+    /**
+     * Returns a server as it will be: without the errors of the parts that are deleted. A server that has given up the
+     * restore of a copy reports that for as long as the copy exists.
+     */
+    public ServerState forecast(ServerState server) {
+        ServerHealth health = server.live().health();
+        return health == null
+                ? server
+                : server.withHealth(health.without(
+                        error -> parts.stream().anyMatch(part -> !part.equals(source) && error.isAbout(part))));
     }
 
     StreamId idOfRenamedPredecessor() {
