@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Changes that harm a server stop at the first one, and are undone. The table of changes is empty, so only the
@@ -37,10 +37,12 @@ final class HarmfulChangeIT {
         }
     }
 
+    /** 2.10.27 takes a block of messages that it cannot decrypt for damaged, and empties it. No rollback can undo that. */
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
+    @CsvSource({"2.10.27, false", "2.12.15, true", "2.15.4, true"})
     @Tag("long")
-    void fiveDestructiveChangesAreUndone(String version, @TempDir Path home) throws IOException {
+    void fiveDestructiveChangesAreUndone(String version, boolean survivesAnotherKey, @TempDir Path home)
+            throws IOException {
         int port = FIRST_PORT + 30;
         try (var cluster = new EditedCluster(home, version, port, KEY, KEYS)) {
             cluster.environment.putAll(KEYS);
@@ -49,7 +51,13 @@ final class HarmfulChangeIT {
             assertUndone(cluster, Map.of("name: APP,", "name: APP, jetstream: { enabled: false },"), "is not loaded");
             assertUndone(cluster, Map.of("name: APP,", "name: SHOP,"), "is not loaded");
             assertUndone(cluster, otherRoutePorts(port), "cut off");
-            assertUndone(cluster, Map.of("env: STORE_KEY", "env: NEXT_KEY"), "authentication failed");
+            Map<String, String> anotherKey = Map.of("env: STORE_KEY", "env: NEXT_KEY");
+            if (survivesAnotherKey) {
+                assertUndone(cluster, anotherKey, "authentication failed");
+            } else {
+                assertThat(applyHarmful(cluster, anotherKey).err())
+                        .contains("has not restored everything", "`APP/ON_n1` has lost messages");
+            }
         }
     }
 
