@@ -7,7 +7,6 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,7 @@ record RestoredPlacement(StreamId stream, List<String> tags, String cluster, int
                 .findFirst()
                 .map(declared -> Messages.format("""
                         Warning: stream `%s` may not tolerate the failures that the topology plans for. It was restored with
-                        another placement or number of replicas than the declared ones. To move it, run %s.""", stream, SuggestedCommands.plan()));
+                        another placement or number of replicas than the declared ones. To move it, run `stretchc plan TOPOLOGY`.""", stream));
     }
 
     private boolean matches(StreamSpec declared, Topology topology) {
