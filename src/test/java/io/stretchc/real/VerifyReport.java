@@ -2,6 +2,7 @@ package io.stretchc.real;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The result of {@code verify --format json}. */
 record VerifyReport(CommandRun run) {
@@ -13,6 +14,14 @@ record VerifyReport(CommandRun run) {
     /** Returns the codes of the violated invariants. */
     List<String> broken() {
         return codes("broken");
+    }
+
+    /** Returns the codes of the invariants that are unknown, or violated for another reason than a failover. */
+    List<String> unexpected() {
+        return Stream.concat(findings("broken").stream(), findings("unknown").stream())
+                .filter(finding -> !finding.path("expected").asBoolean())
+                .map(finding -> finding.required("code").asText())
+                .toList();
     }
 
     /** Returns what violates an invariant, such as a stream. */
