@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dlifetime.seed=N} and {@code -Dlifetime.operations=N} select another run.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class LifetimeIT {
     private static final System.Logger LOG = System.getLogger(LifetimeIT.class.getName());

@@ -78,6 +78,7 @@ final class MirroredLossIT {
     }
 
     @Test
+    @Tag("long")
     void checkpointFindsSequencesThatWereReusedBeforeTheLastRestart() throws Exception {
         try (var pair = new MirroredPair(home, VERSION, 1, FIRST_PORT, """
                 - { name: LEDGER, account: APP, subjects: [ledger], max_bytes: 100KB }
@@ -153,6 +154,7 @@ final class MirroredLossIT {
     }
 
     @Test
+    @Tag("long")
     void haltedFormerOriginIsParkedAndRejoinsAfterTheOtherStreams() throws Exception {
         try (var pair = new MirroredPair(home, VERSION, 3, FIRST_PORT, """
                 - { name: HALTED, account: APP, subjects: [halted], replicas: 3 }
