@@ -287,9 +287,8 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         cluster.kubectl(west, "wait", "pods", "--all", "--for=condition=Ready", "--timeout=120s");
         assertThat(EAST_PODS).allMatch(pod -> runsServer("west", pod + "-stand-in-0"));
         writer.awaitWrites();
-        // A stand-in that is killed just after its replicas have moved can rejoin their groups (2.12.15). The next
-        // `apply`
-        // must repair that.
+        // A stand-in that is killed just after its replicas have moved can rejoin their groups (2.12.15).
+        // IV105 reports those stale peers until the next `apply` removes them.
         await().pollInSameThread().untilAsserted(() -> {
             var report =
                     new VerifyReport(operator.run("verify", Operator.TOPOLOGY, "--allow-failover", "--format", "json"));

@@ -501,8 +501,8 @@ public final class ChangePlanner {
                     .map(this::resultOf)
                     .orElse(result));
         }
-        // What keeps servers from changing does not matter if none must. A replacement can remove it, such as a failed
-        // copy.
+        // If no server must change, the refusal is left to the plan that follows the replacements. They can
+        // remove its cause, such as a copy whose restore has failed.
         boolean needsServers = !changing.isEmpty() || replacements.find().isPresent();
         return Optional.of(result).filter(found -> needsServers && found.plan() instanceof PlanResult.Refused);
     }
