@@ -27,8 +27,8 @@ final class BlockedDrainIT {
         try (var cluster = new FaultyCluster(shape, home)) {
             cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, placement: { tags: [any] }");
             cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
-            assertThat(cluster.publish("orders", 10)).isTrue();
-            assertThat(cluster.publish("orders", 10)).isTrue();
+            cluster.store("orders", 10);
+            cluster.store("orders", 10);
             cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));
             List<String> drained = cluster.peersOf("ORDERS").subList(0, 2);
             cluster.plan("--drain", String.join(",", drained));

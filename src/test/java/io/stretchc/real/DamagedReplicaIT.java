@@ -236,8 +236,7 @@ final class DamagedReplicaIT {
             case MOVE -> cluster.declare(declaration(kind, 3, "right"));
             case LOSE_SERVER -> {
                 cluster.kill(server);
-                await().untilAsserted(() ->
-                        assertThat(cluster.publish("ledger.live", 1)).isTrue());
+                await().untilAsserted(() -> cluster.store("ledger.live", 1));
             }
             case REPAIR, DRAIN, RESTART -> {}
         }
@@ -299,7 +298,7 @@ final class DamagedReplicaIT {
         cluster.createStream(
                 STREAM, kind.streamSettings + "subjects: [ledger.>], num_replicas: 3, placement: { tags: [left] }");
         for (int i = 1; i <= OLD_MESSAGES; i++) {
-            assertThat(cluster.publish("ledger.old." + i, OLD_MESSAGE_BYTES)).isTrue();
+            cluster.store("ledger.old." + i, OLD_MESSAGE_BYTES);
         }
         cluster.awaitCurrent(STREAM);
     }

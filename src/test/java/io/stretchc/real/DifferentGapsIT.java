@@ -107,7 +107,7 @@ final class DifferentGapsIT {
             String stream = damage.stream();
             cluster.createStream(stream, "subjects: [%s], %s, %s".formatted(stream, SMALL_BLOCKS, damage.settings()));
             for (int sequence = 1; sequence <= MESSAGES; sequence++) {
-                assertThat(cluster.publish(stream, MESSAGE_BYTES)).isTrue();
+                cluster.store(stream, MESSAGE_BYTES);
             }
             peers.put(damage, cluster.peersOf(stream));
         }
@@ -150,7 +150,7 @@ final class DifferentGapsIT {
 
     private static void keepOverwritingKeys(FaultyCluster cluster) {
         cluster.createStream("BUCKET", "subjects: ['key.*'], num_replicas: 3, max_msgs_per_subject: 1");
-        assertThat(cluster.publish("key.constant", 10)).isTrue();
+        cluster.store("key.constant", 10);
         var writes = new AtomicInteger();
         cluster.keepDoing(Duration.ofMillis(5), () -> cluster.publish("key." + writes.incrementAndGet() % 20, 10));
     }

@@ -34,7 +34,7 @@ final class FailoverAtLimitIT {
             cluster.declare("");
             cluster.createStream("LEFT", "subjects: [left], num_replicas: 3, placement: { tags: [left] }");
             cluster.createStream("RIGHT", "subjects: [right], num_replicas: 3, placement: { tags: [right] }");
-            assertThat(cluster.publish("left", 1)).isTrue();
+            cluster.store("left", 1);
             await().until(() ->
                     cluster.replicaState("n3", "LEFT").path("messages").asLong() == 1);
             Stream.of(lost.split(",", -1)).forEach(cluster::kill);

@@ -465,6 +465,15 @@ final class FaultyCluster implements AutoCloseable {
                 .isPresent();
     }
 
+    /** Publishes a message that a stream must store. */
+    void store(String subject, int bytes) {
+        Message response = client.connection()
+                .requestWithTimeout(subject, "x".repeat(bytes).getBytes(StandardCharsets.UTF_8), TIMEOUT)
+                .join();
+        JsonNode ack = parse(response);
+        assertThat(ack.path("seq").asLong()).as("%s", ack).isPositive();
+    }
+
     /** Publishes a message with a header, and returns the response; a missing node if none arrives. */
     JsonNode publishWithHeader(String subject, String name, String value) {
         return client.connection()

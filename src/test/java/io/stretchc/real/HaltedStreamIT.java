@@ -45,7 +45,7 @@ final class HaltedStreamIT {
             cluster.declare("{ name: OTHER, account: APP, subjects: [other], replicas: 3 }");
             assertSucceeds(cluster.plan("--restart"));
             assertThat(applyLastPlan(cluster)).contains("`EVENTS`", EXPECTED_ID);
-            assertThat(cluster.publish("other", 1)).isTrue();
+            cluster.store("other", 1);
             assertThat(cluster.query("status").unwrappedOut())
                     .contains(EXPECTED_ID)
                     .doesNotContain("disk");
@@ -69,7 +69,7 @@ final class HaltedStreamIT {
                     cluster.replicaState("n1", "EVENTS").path("last_seq").asLong();
 
             assertThat(applyLastPlan(cluster)).contains("EVENTS`", EXPECTED_ID);
-            assertThat(cluster.publish("other", 1)).isTrue();
+            cluster.store("other", 1);
 
             assertThat(cluster.replicaState("n3", "EVENTS").path("last_seq").asLong())
                     .isLessThan(lastSequence);
@@ -157,7 +157,7 @@ final class HaltedStreamIT {
             cluster.api("STREAM.DELETE.EVENTS", "");
             cluster.createStream("EVENTS", "subjects: [events], num_replicas: 3, storage: memory");
 
-            assertThat(cluster.publish("events", 1)).isTrue();
+            cluster.store("events", 1);
         }
     }
 
@@ -202,8 +202,7 @@ final class HaltedStreamIT {
     private static void fill(FaultyCluster cluster, String settings) {
         cluster.createStream("EVENTS", "subjects: [events], num_replicas: 3, " + settings);
         cluster.createConsumer("EVENTS", "worker", "");
-        IntStream.range(0, 5)
-                .forEach(i -> assertThat(cluster.publish("events", 1)).isTrue());
+        IntStream.range(0, 5).forEach(i -> cluster.store("events", 1));
         cluster.acknowledge(cluster.awaitNext("EVENTS", "worker"));
         cluster.makeLeader("EVENTS", "n1");
     }

@@ -36,7 +36,7 @@ final class IgnoredPeerIT {
             assertSucceeds(resumed);
             assertThat(resumed.err()).contains("resend the configuration");
             assertThat(cluster.peersOf("PAIR")).hasSize(2);
-            assertThat(cluster.publish("pair", 1)).isTrue();
+            cluster.store("pair", 1);
         }
     }
 

@@ -28,8 +28,8 @@ final class LeaderlessConsumerIT {
         try (var cluster = new FaultyCluster(SHAPE, home)) {
             cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3");
             cluster.createConsumer("ORDERS", "billing", "num_replicas: 2");
-            assertThat(cluster.publish("orders", 10)).isTrue();
-            assertThat(cluster.publish("orders", 10)).isTrue();
+            cluster.store("orders", 10);
+            cluster.store("orders", 10);
             cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));
             List<String> peers = cluster.peersOf("ORDERS", "billing");
             await().until(() -> ackFloorOn(peers.get(0), cluster) == 1);

@@ -153,7 +153,7 @@ final class MissedPurgesIT {
         cluster.declare("{ name: FILES, account: APP, subjects: [\"files.>\"], replicas: 3, " + setting + " }");
         cluster.createStream(STREAM, "subjects: [files.>], num_replicas: 3, " + setting);
         // With a message before them, the purged ones are gaps, as in a bucket.
-        assertThat(cluster.publish("files.kept", 10)).isTrue();
+        cluster.store("files.kept", 10);
         return cluster;
     }
 

@@ -24,7 +24,7 @@ final class NewReplicaLeadsIT {
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape(version, 3, FIRST_PORT), home)) {
             cluster.createStream("PAIR", "subjects: [pair], num_replicas: 2");
             cluster.createConsumer("PAIR", "worker", "max_deliver: 5");
-            assertThat(cluster.publish("pair", 10)).isTrue();
+            cluster.store("pair", 10);
             String added = Lists.without(SERVERS, cluster.peersOf("PAIR")).get(0);
             cluster.declare("{ name: PAIR, account: APP, subjects: [pair], replicas: 3 }");
             assertSucceeds(cluster.plan());

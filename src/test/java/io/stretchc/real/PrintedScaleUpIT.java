@@ -28,7 +28,7 @@ final class PrintedScaleUpIT {
         assumeTrue(NatsCli.find().isPresent(), "needs the nats CLI");
         try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.11.17", 3, SHAPE.firstPort()), home)) {
             cluster.createStream("S", "subjects: [s], num_replicas: 1");
-            assertThat(cluster.publish("s", 1)).isTrue();
+            cluster.store("s", 1);
             ClusterSnapshot snapshot = cluster.query("observe").snapshot();
             List<String> commands = ScaleCommands.of(
                             snapshot, snapshot.stream("APP", "S").orElseThrow())
@@ -57,8 +57,8 @@ final class PrintedScaleUpIT {
             cluster.createStream("S", "subjects: [s], num_replicas: 1");
             cluster.createConsumer("S", "follows", "");
             cluster.createConsumer("S", "single", "num_replicas: 1");
-            assertThat(cluster.publish("s", 1)).isTrue();
-            assertThat(cluster.publish("s", 2)).isTrue();
+            cluster.store("s", 1);
+            cluster.store("s", 2);
             cluster.acknowledge(cluster.awaitNext("S", "follows"));
             cluster.acknowledge(cluster.awaitNext("S", "single"));
             List<String> holder = cluster.peersOf("S");

@@ -49,7 +49,7 @@ final class QueueCleanupIT {
 
     private static void acknowledgeWithoutQueueLeader(FaultyCluster cluster) throws Exception {
         String queueLeader = separateLeaders(cluster);
-        assertThat(cluster.publish("jobs", 10)).isTrue();
+        cluster.store("jobs", 10);
         Message job = await().until(() -> cluster.next("JOBS", "worker"), Optional::isPresent)
                 .orElseThrow();
 

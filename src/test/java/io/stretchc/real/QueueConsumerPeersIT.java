@@ -33,7 +33,7 @@ final class QueueConsumerPeersIT {
             cluster.createStream("JOBS", "subjects: [jobs], retention: workqueue, num_replicas: " + replicas);
             cluster.createConsumer("JOBS", "worker", "max_deliver: 5");
             for (int count = 0; count < PUBLISHED; count++) {
-                assertThat(cluster.publish("jobs", 10)).isTrue();
+                cluster.store("jobs", 10);
             }
             for (int count = 0; count < ACKNOWLEDGED; count++) {
                 cluster.acknowledge(cluster.awaitNext("JOBS", "worker"));

@@ -45,7 +45,7 @@ final class ReachedLimitsIT {
                 TestClient second = cluster.connect()) {
             cluster.createStream("LOG", "subjects: [log], num_replicas: 3");
             cluster.declare("");
-            assertThat(cluster.publish("log", 1500)).isTrue();
+            cluster.store("log", 1500);
             assertThat(cluster.query("status").unwrappedOut())
                     .as("the connection of status itself takes the last place")
                     .doesNotContain("rejects", "rejected", "unnoticed");
@@ -80,8 +80,7 @@ final class ReachedLimitsIT {
         List<String> servers = List.of("n1", "n2", "n3");
         try (var cluster = new FaultyCluster(new Shape("2.12.15", 3, FIRST_PORT), home)) {
             cluster.createStream("SCANS", "subjects: [scans], num_replicas: 3");
-            IntStream.range(0, 20)
-                    .forEach(i -> assertThat(cluster.publish("scans", 100_000)).isTrue());
+            IntStream.range(0, 20).forEach(i -> cluster.store("scans", 100_000));
             cluster.awaitCurrent("SCANS");
             cluster.declareRestartsOnFullDisks();
             assertSucceeds(cluster.plan("--restart"));

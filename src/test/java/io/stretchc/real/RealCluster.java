@@ -118,8 +118,24 @@ final class RealCluster implements AutoCloseable {
         if (mayNeedRestart && leader.isEmpty()) {
             restartServersLeftOut(view, members);
         }
+        JsonNode reply = leader.orElseGet(() -> awaitPeers(view, members, FINAL_TIMEOUT));
+        if (!hasFormed) {
+            awaitRoutePools(view);
+        }
         hasFormed = true;
-        return leader.orElseGet(() -> awaitPeers(view, members, FINAL_TIMEOUT));
+        return reply;
+    }
+
+    /**
+     * The meta group and the JetStream API need only the route of the system account. Messages of other accounts take a
+     * route of the pool, which can open a second later.
+     */
+    private static void awaitRoutePools(SystemView view) {
+        Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(() -> assertThat(view.readRoutePoolSizes())
+                        .as("numbers of routes between two servers")
+                        .hasSizeLessThan(2));
     }
 
     private static boolean canStartWithoutRaftMessages(SystemView view) {

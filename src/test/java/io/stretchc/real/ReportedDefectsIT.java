@@ -24,12 +24,12 @@ final class ReportedDefectsIT {
             cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3");
             cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
             for (int count = 0; count < ACKNOWLEDGED; count++) {
-                assertThat(cluster.publish("orders", 10)).isTrue();
+                cluster.store("orders", 10);
                 cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));
             }
             StaleConsumerLogIT.leaveStaleLogOnThirdServer(cluster);
             cluster.createStream("PAIR", "subjects: [pair], num_replicas: 2");
-            assertThat(cluster.publish("pair", 1)).isTrue();
+            cluster.store("pair", 1);
             cluster.api("STREAM.UPDATE.PAIR", "name: PAIR, subjects: [pair], num_replicas: 3");
             await().untilAsserted(() -> assertThat(cluster.peersOf("PAIR")).hasSize(3));
             cluster.awaitCurrent("PAIR");
@@ -55,7 +55,7 @@ final class ReportedDefectsIT {
                 assertThat(verified.code()).as("%s%n%s", repaired, verified).isZero();
             });
             assertThat(cluster.peersOf("ORDERS", "billing")).hasSize(3);
-            assertThat(cluster.publish("orders", 10)).isTrue();
+            cluster.store("orders", 10);
             assertThat(cluster.awaitNext("ORDERS", "billing").metaData().streamSequence())
                     .isEqualTo(ACKNOWLEDGED + 1);
         }

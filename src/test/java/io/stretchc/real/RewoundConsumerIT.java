@@ -66,7 +66,7 @@ final class RewoundConsumerIT {
         cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, retention: " + retention);
         cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
         for (int count = 0; count < PUBLISHED; count++) {
-            assertThat(cluster.publish("orders", 10)).isTrue();
+            cluster.store("orders", 10);
         }
         for (int count = 0; count < ACKNOWLEDGED; count++) {
             cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));

@@ -42,9 +42,7 @@ final class RunbookReplicasIT {
     void aRunbookStopsBeforeItDiscardsTheCompleteReplicas() throws Exception {
         try (var cluster = new FaultyCluster(new Shape("2.12.15", 3, FIRST_PORT), home)) {
             cluster.createStream("LEDGER", "subjects: [LEDGER.*], num_replicas: 3");
-            IntStream.range(0, OLD_MESSAGES)
-                    .forEach(i ->
-                            assertThat(cluster.publish("LEDGER.old", 100_000)).isTrue());
+            IntStream.range(0, OLD_MESSAGES).forEach(i -> cluster.store("LEDGER.old", 100_000));
             cluster.awaitCurrent("LEDGER");
             cluster.declare(withOneReplica("LEDGER", ""));
             assertSucceeds(cluster.plan());

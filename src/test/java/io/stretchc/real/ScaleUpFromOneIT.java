@@ -29,8 +29,8 @@ final class ScaleUpFromOneIT {
             for (String stream : STREAMS) {
                 cluster.createStream(stream, "num_replicas: 1, placement: { tags: [left] }");
                 cluster.createConsumer(stream, "worker", "max_deliver: 5");
-                assertThat(cluster.publish(stream, 10)).isTrue();
-                assertThat(cluster.publish(stream, 10)).isTrue();
+                cluster.store(stream, 10);
+                cluster.store(stream, 10);
                 cluster.acknowledge(cluster.awaitNext(stream, "worker"));
             }
             cluster.declare(STREAMS.stream()

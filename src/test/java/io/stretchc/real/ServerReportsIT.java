@@ -41,8 +41,7 @@ final class ServerReportsIT {
     void planRestartsTheServersWhoseReplicasHaveStoppedAfterAWriteError() throws Exception {
         try (var cluster = new FaultyCluster(new Shape("2.15.4", 3, FIRST_PORT), home)) {
             cluster.createStream("STATE", "subjects: [state], num_replicas: 3");
-            IntStream.range(0, 40)
-                    .forEach(i -> assertThat(cluster.publish("state", 10_000)).isTrue());
+            IntStream.range(0, 40).forEach(i -> cluster.store("state", 10_000));
             cluster.makeLeader("STATE", "n1");
             for (String follower : List.of("n2", "n3")) {
                 cluster.limitFileSize(follower, "100000");
@@ -62,7 +61,7 @@ final class ServerReportsIT {
             assertSucceeds(cluster.plan());
             assertSucceeds(cluster.applyLastPlan());
 
-            assertThat(cluster.publish("state", 1)).isTrue();
+            cluster.store("state", 1);
             assertThat(cluster.findUnreadable("STATE", 40)).isEmpty();
             assertSucceeds(cluster.query("verify"));
         }
@@ -81,8 +80,7 @@ final class ServerReportsIT {
             cluster.createStream("JOBS", "subjects: [jobs], num_replicas: 3");
             cluster.createConsumer("JOBS", "worker", "max_ack_pending: 1");
             cluster.createStream("LOG", "subjects: [log], num_replicas: 1");
-            IntStream.range(0, 3)
-                    .forEach(i -> assertThat(cluster.publish("jobs", 1)).isTrue());
+            IntStream.range(0, 3).forEach(i -> cluster.store("jobs", 1));
             assertThat(cluster.next("JOBS", "worker")).isPresent();
             assertThatThrownBy(() -> cluster.api("STREAM.CREATE.MORE", "name: MORE"))
                     .hasMessageContaining("10027");

@@ -75,7 +75,7 @@ final class StagesIT {
         cluster.declare(LEDGER);
         cluster.createStream("LEDGER", "subjects: [ledger], num_replicas: 3");
         for (int count = 0; count < MESSAGES; count++) {
-            assertThat(cluster.publish("ledger", 100)).isTrue();
+            cluster.store("ledger", 100);
         }
     }
 
@@ -85,8 +85,8 @@ final class StagesIT {
 
     private static void assertMatchesEdit(FaultyCluster cluster) {
         assertThat(cluster.findUnreadable("LEDGER", MESSAGES)).isEmpty();
-        assertThat(cluster.publish("entries", 1)).isTrue();
-        assertThat(cluster.publish("new", 1)).isTrue();
+        cluster.store("entries", 1);
+        cluster.store("new", 1);
         assertSucceeds(cluster.query("verify"));
         assertSucceeds(cluster.plan("--detailed-exitcode"));
     }

@@ -32,7 +32,7 @@ final class StaleConsumerLogIT {
             cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, placement: { tags: [left] }");
             cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
             for (int count = 0; count < ACKNOWLEDGED; count++) {
-                assertThat(cluster.publish("orders", 10)).isTrue();
+                cluster.store("orders", 10);
                 cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));
             }
             leaveStaleLogOnThirdServer(cluster);
@@ -45,7 +45,7 @@ final class StaleConsumerLogIT {
             assertThat(applied.err()).contains("a consumer has a replica that stays behind");
             assertThat(groupOf(cluster).path("replicas")).hasSize(2);
             assertThat(findFollowersBehind(cluster)).isEmpty();
-            assertThat(cluster.publish("orders", 10)).isTrue();
+            cluster.store("orders", 10);
             assertThat(cluster.awaitNext("ORDERS", "billing").metaData().streamSequence())
                     .isEqualTo(ACKNOWLEDGED + 1);
         }
@@ -57,10 +57,10 @@ final class StaleConsumerLogIT {
             cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, retention: workqueue");
             cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
             for (int count = 0; count < ACKNOWLEDGED; count++) {
-                assertThat(cluster.publish("orders", 10)).isTrue();
+                cluster.store("orders", 10);
                 cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));
             }
-            assertThat(cluster.publish("orders", 10)).isTrue();
+            cluster.store("orders", 10);
             leaveStaleLogOnThirdServer(cluster);
             cluster.declare("{ name: OTHER, account: APP, subjects: [other], replicas: 3 }");
             cluster.plan();

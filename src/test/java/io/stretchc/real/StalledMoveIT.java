@@ -152,7 +152,7 @@ final class StalledMoveIT {
                     "n1", () -> AtomicFile.delete(cluster.storeOf("n1").resolve("jetstream/APP/streams/ONE")));
             await().until(() -> cluster.groupOf("ONE").path("leader").asText().equals("n1"));
             for (int message = 0; message < 3; message++) {
-                assertThat(cluster.publish("ONE", 10)).isTrue();
+                cluster.store("ONE", 10);
             }
 
             Path copy = findSafetyCopies(home).get(0).resolve("backup");
@@ -201,8 +201,8 @@ final class StalledMoveIT {
     private static void fillStream(FaultyCluster cluster) {
         cluster.createStream("ONE", "num_replicas: 1, placement: { tags: ['unique:n1'] }");
         cluster.createConsumer("ONE", "worker", "max_deliver: 5");
-        assertThat(cluster.publish("ONE", 10)).isTrue();
-        assertThat(cluster.publish("ONE", 10)).isTrue();
+        cluster.store("ONE", 10);
+        cluster.store("ONE", 10);
         cluster.acknowledge(cluster.awaitNext("ONE", "worker"));
     }
 

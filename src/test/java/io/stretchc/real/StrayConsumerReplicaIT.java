@@ -81,7 +81,7 @@ final class StrayConsumerReplicaIT {
             cluster.api("STREAM.UPDATE.OTHER", "name: OTHER, subjects: [other], num_replicas: 3");
             cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
             for (int count = 0; count < ACKNOWLEDGED; count++) {
-                assertThat(cluster.publish("orders", 10)).isTrue();
+                cluster.store("orders", 10);
                 cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));
             }
             return cluster;
@@ -134,7 +134,7 @@ final class StrayConsumerReplicaIT {
         assertThat(applied.code()).as("%s", applied).isZero();
         assertThat(applied.err()).contains(cause);
         assertThat(cluster.peersOf("ORDERS", "billing")).isEqualTo(STREAM_PEERS);
-        assertThat(cluster.publish("orders", 10)).isTrue();
+        cluster.store("orders", 10);
         assertThat(cluster.awaitNext("ORDERS", "billing").metaData().streamSequence())
                 .isEqualTo(ACKNOWLEDGED + 1);
     }

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Queries the servers through the system account, without the observer under test. */
 final class SystemView implements AutoCloseable {
@@ -82,6 +84,19 @@ final class SystemView implements AutoCloseable {
                         .asText()
                         .equals(r.path("server").path("name").asText()))
                 .toList();
+    }
+
+    /** Returns the different numbers of routes that the servers have to each of their neighbours. */
+    Set<Long> readRoutePoolSizes() {
+        return requestAll("$SYS.REQ.SERVER.PING.ROUTEZ", "{}").stream()
+                .flatMap(reply -> reply
+                        .at("/data/routes")
+                        .valueStream()
+                        .collect(Collectors.groupingBy(
+                                route -> route.path("remote_id").asText(), Collectors.counting()))
+                        .values()
+                        .stream())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the leader of a JSZ reply, and the peers that it reports as current and online. */
