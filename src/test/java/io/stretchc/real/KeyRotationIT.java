@@ -46,9 +46,10 @@ final class KeyRotationIT {
             var isDone = new AtomicBoolean();
             CompletableFuture<Map<Long, String>> written = CompletableFuture.supplyAsync(() -> write(cluster, isDone));
             try {
+                var running = cluster.processes();
                 Process apply = cluster.start(Main.class, cluster.applyArguments(), "killed.log");
                 await().atMost(TIMEOUT)
-                        .until(() -> !apply.isAlive() || cluster.processes().containsValue(List.of()));
+                        .until(() -> !apply.isAlive() || !cluster.processes().equals(running));
                 assertThat(apply.isAlive())
                         .as(Files.readString(cluster.file("killed.log")))
                         .isTrue();
