@@ -237,7 +237,12 @@ public record ServerConf(
 
     /** Returns the routes as {@code host:port}. */
     public List<String> routes() {
-        return addressesOf(settings.block("cluster").list("routes"));
+        return routesIn(settings);
+    }
+
+    /** Returns the addresses of the routes in normalized settings. */
+    public static List<String> routesIn(ConfBlock normalized) {
+        return addressesOf(normalized.block("cluster").list("routes"));
     }
 
     static List<String> addressesOf(List<?> urls) {

@@ -10,12 +10,14 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.stages.replace.StreamReplacement;
 import io.stretchc.recovery.steps.Step;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The credentials that {@code apply} needs for a plan. A pipeline often plans with fewer than that. */
 public final class RequiredCredentials {
@@ -40,10 +42,14 @@ public final class RequiredCredentials {
                 .toList();
         ClusterModel cluster =
                 IntermediateConfiguration.NONE.keeping(kept).applyTo(topology).backbone();
+        var declared = new HashMap<String, AccountSpec>();
+        cluster.access()
+                .accounts()
+                .forEach(account -> declared.putIfAbsent(account.name().text(), account));
         var text = new StringBuilder("`apply` needs credentials for these accounts:\n  system account: ");
         text.append(cluster.access()
                 .systemAccountName()
-                .flatMap(name -> describeSource(cluster, name))
+                .flatMap(name -> describeSource(cluster, declared.get(name)))
                 .orElse(SYSTEM_OPTIONS));
         var names = new TreeMap<String, String>();
         replacements.stream()
@@ -52,7 +58,7 @@ public final class RequiredCredentials {
         plans.forEach(plan -> accounts(plan.steps()).forEach(id -> names.put(id, plan.accountName(id))));
         List<String> sources = names.entrySet().stream()
                 .map(entry -> Messages.sanitize(entry.getValue()) + ": "
-                        + describeSource(cluster, entry.getKey())
+                        + describeSource(cluster, declared.get(entry.getKey()))
                                 .orElse("--account-context " + Messages.sanitize(entry.getKey()) + "=NAME"))
                 .toList();
         if (sources.size() > MAX_LINES) {
@@ -63,11 +69,7 @@ public final class RequiredCredentials {
         return text.toString();
     }
 
-    private static Optional<String> describeSource(ClusterModel cluster, String accountName) {
-        AccountSpec account = cluster.access().accounts().stream()
-                .filter(declared -> declared.name().text().equals(accountName))
-                .findFirst()
-                .orElse(null);
+    private static Optional<String> describeSource(ClusterModel cluster, @Nullable AccountSpec account) {
         if (account == null) {
             return Optional.empty();
         }

@@ -107,11 +107,11 @@ record TopologyCredentials(ClusterModel cluster, Map<String, String> environment
 
     /** Returns whether clients without credentials end up in this account, and may use its JetStream API. */
     static boolean acceptsAnonymous(ClusterModel cluster, AccountSpec account) {
-        UserSpec user = cluster.access().userWithoutCredentials();
-        if (user == null || !account.users().contains(user)) {
-            return account.isGlobal() && account.users().isEmpty();
-        }
-        return mayUseApi(account, user);
+        return account.users().stream()
+                .filter(user -> user.id().equals(cluster.access().noAuthUser()))
+                .findFirst()
+                .map(user -> mayUseApi(account, user))
+                .orElse(account.isGlobal() && account.users().isEmpty());
     }
 
     private Optional<ConnectionSettings> firstAvailable(AccountSpec account, List<UserSpec> users)

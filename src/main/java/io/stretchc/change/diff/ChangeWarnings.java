@@ -11,6 +11,7 @@ import io.stretchc.compiler.resolve.IntermediateConfiguration;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
@@ -217,8 +218,9 @@ final class ChangeWarnings {
                 continue;
             }
             changesRoutes |= !before.routesOf(old).equals(after.routesOf(server));
+            List<GatewaySpec.Remote> oldGateways = before.gatewaysOf(old);
             after.gatewaysOf(server).stream()
-                    .filter(remote -> before.gatewaysOf(old).stream().noneMatch(remote::hasSameHostsAs))
+                    .filter(remote -> oldGateways.stream().noneMatch(remote::hasSameHostsAs))
                     .filter(remote -> !remote.name().equals(server.cluster()))
                     .flatMap(remote -> Stream.ofNullable(RouteAuthorization.urlsVariable(server, remote)))
                     .forEach(gatewayVariables::add);

@@ -258,8 +258,8 @@ final class SnapshotComparison {
 
     /** Returns the compiled routes that a server does not report yet; it may have learned them from other servers. */
     private static List<String> missingRoutes(ServerConf reported, ConfBlock compiled) {
-        var routes = new ArrayList<>(ServerConf.fromReport(compiled).routes());
-        routes.removeAll(reported.routes());
+        var routes = new ArrayList<>(ServerConf.routesIn(compiled));
+        routes.removeAll(Set.copyOf(reported.routes()));
         return routes;
     }
 

@@ -66,7 +66,7 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
                 before.source().access().accounts().stream().map(AccountSpec::name);
         List<String> accounts = Stream.concat(declared, Stream.of(AccountName.GLOBAL))
                 .map(AccountName::text)
-                .filter(a -> before.source().access().servesStreamsOf(a))
+                .filter(before.source().access().servesStreams())
                 .toList();
         return of(
                 effects,
@@ -164,7 +164,7 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
             }
         }
         var unreachable = new TreeSet<>(accounts);
-        unreachable.removeIf(a -> after.source().access().servesStreamsOf(a));
+        unreachable.removeIf(after.source().access().servesStreams());
         if (unreachable.remove(AccountName.GLOBAL.text())) {
             risks.add(new StreamsAtRisk(DestructiveChange.GLOBAL_ACCOUNT, List.of(AccountName.GLOBAL.text())));
         }

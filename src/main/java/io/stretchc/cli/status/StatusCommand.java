@@ -291,6 +291,7 @@ public final class StatusCommand extends AbstractCommand {
             @Nullable StoreStatus stores,
             @Nullable UnfinishedApply unfinished) {
         ClusterStatus status(Survey survey) {
+            console.showActivity("Checking the cluster");
             ClusterSnapshot snapshot = survey.snapshot();
             LiveTopology running = topology.withRunningGenerations(snapshot);
             Guidance guidance = RecommendationPresenter.guidance(console, running, snapshot, clusterArguments)

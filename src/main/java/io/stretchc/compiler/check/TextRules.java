@@ -10,6 +10,7 @@ import io.stretchc.language.syntax.SourceNode.Sequence;
 import io.stretchc.platform.text.Secrets;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 
 /**
  * Checks that no string of the topology contains a secret, or a character that a configuration cannot hold. It walks
@@ -18,6 +19,9 @@ import java.util.function.IntPredicate;
 final class TextRules {
     /** Keys whose values may contain control characters, such as line breaks. */
     private static final List<String> FREE_TEXT_KEYS = List.of("description", "metadata", "reason");
+
+    /** The configuration includes the files of an operator, a password and an nkey seed. */
+    private static final Pattern INCLUDED_FILE = Pattern.compile(".*/(include|password/file|remotes/\\d+/nkey_file)");
 
     private TextRules() {}
 
@@ -57,9 +61,8 @@ final class TextRules {
 
                     Refer to a file or an environment variable instead. For an nkey, use the public key.""", displayKey(path));
         }
-        // The configuration includes the files of an operator, a password and an nkey seed.
         boolean isIncludePath =
-                !isFreeText && path.toString().matches(".*/(include|password/file|remotes/\\d+/nkey_file)");
+                !isFreeText && INCLUDED_FILE.matcher(path.toString()).matches();
         if (isIncludePath && (text.contains("\"") || text.contains("'"))) {
             diagnostics.add(Code.TP109, path, """
                     The path `%s` contains a quote, which nats-server does not allow in an include.

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,20 +52,22 @@ public record Access(
     }
 
     /**
-     * Returns whether a server that starts with these accounts serves the streams of one. The global account has JetStream only if
-     * there is no other besides the system account.
+     * Returns a test of whether a server that starts with these accounts serves the streams of one. The global account has
+     * JetStream only if there is no other besides the system account.
      */
-    public boolean servesStreamsOf(String account) {
+    public Predicate<String> servesStreams() {
+        if (operator != null) {
+            return account -> true;
+        }
         List<AccountSpec> named =
                 accounts.stream().filter(a -> !a.system() && !a.isGlobal()).toList();
-        if (operator != null) {
-            return true;
+        if (named.isEmpty()) {
+            return AccountName.GLOBAL.text()::equals;
         }
-        return account.equals(AccountName.GLOBAL.text())
-                ? named.isEmpty()
-                : named.stream()
-                        .anyMatch(a ->
-                                a.name().text().equals(account) && a.jetstream().enabled());
+        return named.stream()
+                .filter(a -> a.jetstream().enabled())
+                .map(a -> a.name().text())
+                .collect(Collectors.toSet())::contains;
     }
 
     /** Returns the sites that have subject mappings of their own. */

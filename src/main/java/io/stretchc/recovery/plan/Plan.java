@@ -14,6 +14,8 @@ import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.KnownVersions;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -451,7 +453,9 @@ public record Plan(
     }
 
     private Optional<PlanAccount> findAccount(String id) {
-        return accounts.stream().filter(account -> account.id().equals(id)).findFirst();
+        var wanted = new PlanAccount(id, "", /* lacksCredentials= */ false, List.of());
+        int index = Collections.binarySearch(accounts, wanted, Comparator.comparing(PlanAccount::id));
+        return index < 0 ? Optional.empty() : Optional.of(accounts.get(index));
     }
 
     /** Returns the steps that cannot be undone. */

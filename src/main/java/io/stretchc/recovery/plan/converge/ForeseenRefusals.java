@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,7 @@ public final class ForeseenRefusals {
 
     /** Returns the streams in other accounts that new declarations name, and that the earlier topology need not declare. */
     private List<StreamId> findUndeclaredOrigins() {
+        Predicate<String> isServed = before.source().access().servesStreams();
         return after.source().streams().stream()
                 .filter(spec -> !existing.containsKey(StreamId.of(spec)))
                 .flatMap(spec ->
@@ -100,7 +102,7 @@ public final class ForeseenRefusals {
                                 .filter(former ->
                                         !former.account().equals(spec.account().text()))
                                 .stream())
-                .filter(former -> before.source().access().servesStreamsOf(former.account()))
+                .filter(former -> isServed.test(former.account()))
                 .toList();
     }
 

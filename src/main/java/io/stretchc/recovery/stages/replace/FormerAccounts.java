@@ -70,7 +70,7 @@ public record FormerAccounts(ResolvedTopology topology, Collection<StreamState> 
     }
 
     public List<String> findRetired() {
-        return names().filter(name -> !access().servesStreamsOf(name)).toList();
+        return names().filter(access().servesStreams().negate()).toList();
     }
 
     public boolean retiresGlobal() {
@@ -134,7 +134,7 @@ public record FormerAccounts(ResolvedTopology topology, Collection<StreamState> 
     /** Leaves out those that stay, and whose users an operator, an external service or another configuration may have. */
     private Stream<String> namesWithOwnUsers() {
         return names().filter(
-                        name -> !access().servesStreamsOf(name) || (access().operator() == null && !hasCallout()));
+                        access().servesStreams().negate().or(name -> access().operator() == null && !hasCallout()));
     }
 
     private Stream<String> names() {
