@@ -21,10 +21,9 @@ import java.util.stream.Collectors;
 /** Measures how the time and memory of each command grow when one part of its input becomes ten times as large. */
 public final class GrowthBench {
     private static final int FACTOR = 10;
-    private static final List<String> COMPILE = List.of("compile old.yaml --out out");
 
     /** Later commands read what earlier ones write. The snapshots leave some health checks unknown, which is exit code 3. */
-    private static final List<String> EVERY_COMMAND = List.of(
+    private static final List<String> COMMANDS = List.of(
             "validate old.yaml",
             "compile old.yaml --out out",
             "diff old.yaml new.yaml",
@@ -35,8 +34,13 @@ public final class GrowthBench {
             "verify old.yaml --snapshot healthy.json",
             "drift new.yaml --snapshot healthy.json");
 
+    private enum Design {
+        STRETCHED,
+        SUPER_CLUSTER
+    }
+
     /** The numbers of things in a topology that has three servers in each site. */
-    private record Shape(int sites, int placements, int accounts, int streams) {
+    private record Shape(Design design, int sites, int placements, int accounts, int streams) {
         /** Returns the topology, in which every tenth stream has this {@code max_age}. */
         String toYaml(String maxAge) {
             var text = new StringBuilder("""
@@ -46,7 +50,11 @@ public final class GrowthBench {
                     sites:
                     """);
             for (int site = 0; site < sites; site++) {
-                text.append("  - name: s%d\n    servers:\n".formatted(site));
+                text.append("  - name: s%d\n".formatted(site));
+                if (design == Design.SUPER_CLUSTER) {
+                    text.append("    cluster: C%d\n".formatted(site));
+                }
+                text.append("    servers:\n");
                 for (int i = 0; i < 3; i++) {
                     text.append("      - { name: s%d_%d, host: h%d.s%d.example, tags: [\"ha:%d\"] }\n"
                             .formatted(site, i, i, site, i));
@@ -54,7 +62,10 @@ public final class GrowthBench {
             }
             text.append("placements:\n");
             for (int i = 0; i < placements; i++) {
-                text.append("  - { name: p%d, tags: [\"ha:%d\"] }\n".formatted(i, i % 3));
+                text.append(
+                        design == Design.SUPER_CLUSTER
+                                ? "  - { name: p%d, cluster: C%d }\n".formatted(i, i % sites)
+                                : "  - { name: p%d, tags: [\"ha:%d\"] }\n".formatted(i, i % 3));
             }
             text.append("accounts:\n  - { name: SYS, system: true, users: [{ user: sys, password: { env: SYS } }] }\n");
             for (int i = 0; i < accounts; i++) {
@@ -72,48 +83,47 @@ public final class GrowthBench {
 
     private GrowthBench() {}
 
-    /** Runs all measurements; takes some minutes. */
+    /** Runs all measurements; takes about half an hour. */
     public static void main(String[] args) throws IOException, InterruptedException {
-        compare("streams", 3000, count -> new Shape(3, 3, 1, count), EVERY_COMMAND);
-        compare("accounts", 1000, count -> new Shape(3, 3, count, count), COMPILE);
-        compare("placements", 100, count -> new Shape(3, count, 1, 3 * count), COMPILE);
-        compare("sites", 10, count -> new Shape(count, 3, 1, 100), COMPILE);
+        compare("clusters", 10, count -> new Shape(Design.SUPER_CLUSTER, count, count, 1, 100));
+        compare("sites", 10, count -> new Shape(Design.STRETCHED, count, 3, 1, 100));
+        compare("placements", 100, count -> new Shape(Design.STRETCHED, 3, count, 1, count));
+        compare("accounts", 1000, count -> new Shape(Design.STRETCHED, 3, 3, count, count));
+        compare("streams", 3000, count -> new Shape(Design.STRETCHED, 3, 3, 1, count));
     }
 
     @SuppressWarnings("SystemOut") // a report for the person who runs it
-    private static void compare(String things, int count, IntFunction<Shape> shape, List<String> commands)
+    private static void compare(String things, int count, IntFunction<Shape> shape)
             throws IOException, InterruptedException {
-        List<Measured> small = measure(shape.apply(count), commands);
-        List<Measured> large = measure(shape.apply(FACTOR * count), commands);
         System.out.printf(Locale.ROOT, "From %,d to %,d %s%n", count, FACTOR * count, things);
-        for (int i = 0; i < commands.size(); i++) {
-            System.out.printf(
-                    Locale.ROOT,
-                    "  %-70s %5.1f s to %5.1f s (x %4.1f), %4d MB to %4d MB%n",
-                    commands.get(i),
-                    small.get(i).wall().toMillis() / 1e3,
-                    large.get(i).wall().toMillis() / 1e3,
-                    large.get(i).times(small.get(i)),
-                    small.get(i).peakKilobytes() / 1024,
-                    large.get(i).peakKilobytes() / 1024);
-        }
-    }
-
-    private static List<Measured> measure(Shape shape, List<String> commands) throws IOException, InterruptedException {
         Path work = Files.createTempDirectory("stretchc-bench");
         try {
-            writeInputs(shape, work);
-            var results = new ArrayList<Measured>();
-            for (String command : commands) {
-                var words = new ArrayList<>(
-                        List.of(Path.of("stretchc").toAbsolutePath().toString()));
-                words.addAll(List.of(command.split(" ")));
-                results.add(Measured.once(words, work, Set.of(0, 3)));
+            Path smallInputs = Files.createDirectory(work.resolve("small"));
+            Path largeInputs = Files.createDirectory(work.resolve("large"));
+            writeInputs(shape.apply(count), smallInputs);
+            writeInputs(shape.apply(FACTOR * count), largeInputs);
+            for (String command : COMMANDS) {
+                Measured small = measure(command, smallInputs);
+                Measured large = measure(command, largeInputs);
+                System.out.printf(
+                        Locale.ROOT,
+                        "  %-70s %5.1f s to %5.1f s (x %4.1f), %4d MB to %4d MB%n",
+                        command,
+                        small.wall().toMillis() / 1e3,
+                        large.wall().toMillis() / 1e3,
+                        large.times(small),
+                        small.peakKilobytes() / 1024,
+                        large.peakKilobytes() / 1024);
             }
-            return results;
         } finally {
             Directories.deleteRecursively(work);
         }
+    }
+
+    private static Measured measure(String command, Path inputs) throws IOException, InterruptedException {
+        var words = new ArrayList<>(List.of(Path.of("stretchc").toAbsolutePath().toString()));
+        words.addAll(List.of(command.split(" ")));
+        return Measured.once(words, inputs, Set.of(0, 3));
     }
 
     private static void writeInputs(Shape shape, Path work) throws IOException {
