@@ -12,6 +12,7 @@ import io.nats.client.MessageTtl;
 import io.nats.client.ObjectStore;
 import io.nats.client.PublishOptions;
 import io.nats.client.PurgeOptions;
+import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.ObjectInfo;
 import io.nats.client.api.ObjectMeta;
@@ -258,7 +259,10 @@ final class JnatsContentTransport implements ContentTransport {
     public boolean isConsumerDone() throws QueryFault {
         ConsumerInfo info =
                 query(() -> account.management().getConsumerInfo(stream.streamName(), CheckedStream.CONSUMER));
-        return info.getNumPending() == 0 && info.getNumAckPending() == 0;
+        // Until its first election, a consumer reports that nothing is pending.
+        ClusterInfo group = info.getClusterInfo();
+        boolean isLeaderless = group != null && group.getLeader() == null;
+        return !isLeaderless && info.getNumPending() == 0 && info.getNumAckPending() == 0;
     }
 
     @Override
