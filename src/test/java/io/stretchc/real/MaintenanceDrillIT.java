@@ -42,7 +42,7 @@ final class MaintenanceDrillIT {
         "move-site, 2.10.27, 1",
         "third-site, 2.12.15, 1",
         "rename, 2.12.15, 1",
-        "scaled-down, 2.15.4, 1",
+        "scaled-down, 2.15.4, 2",
         "rollback, 2.12.15, 1",
         "rotate-ca, 2.12.15, 3"
     })

@@ -131,6 +131,8 @@ record SimpleScript(String subtitleTemplate, @Nullable TopologyChange initialCha
         session.mark(Milestone.Kind.DETECTED);
         session.progress().begin(DrillPhase.REMOVE_STALE_PEERS);
         session.planAndApply(DrillPlan.STALE_PEERS);
+        session.progress().begin(DrillPhase.CHANGE, "drop the routes to server " + server);
+        session.planAndApplyFailback(DrillPlan.CHANGES);
         session.restorePlacement();
     }
 
