@@ -83,7 +83,7 @@ public final class GrowthBench {
 
     private GrowthBench() {}
 
-    /** Runs all measurements; takes about half an hour. */
+    /** Runs all measurements; takes about 20 minutes. */
     public static void main(String[] args) throws IOException, InterruptedException {
         compare("clusters", 10, count -> new Shape(Design.SUPER_CLUSTER, count, count, 1, 100));
         compare("sites", 10, count -> new Shape(Design.STRETCHED, count, 3, 1, 100));
