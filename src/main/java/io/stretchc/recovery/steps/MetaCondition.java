@@ -156,7 +156,7 @@ public sealed interface MetaCondition extends Condition {
 
         /** A step awaits only the entries that exist when it begins, but it does so on every version. */
         @Override
-        public Condition startingAt(ClusterSnapshot snapshot) {
+        public MetaSnapshotSaved startingAt(ClusterSnapshot snapshot) {
             List<ServerName> unsaved = servers.stream()
                     .filter(server -> snapshot.server(server)
                                     .filter(MetaSnapshotSaved::reportsLog)
@@ -166,6 +166,11 @@ public sealed interface MetaCondition extends Condition {
             var assumed = new ArrayList<>(findAssumptions(unsaved, snapshot, state -> !reportsLog(state), List.of()));
             assumed.addAll(findAssumptionsOfUnreachable(unsaved, snapshot));
             return new MetaSnapshotSaved(unsaved, findLastIndex(unsaved, snapshot), assumed);
+        }
+
+        /** Returns this condition without the last of the entries that it names. */
+        public MetaSnapshotSaved withoutLastEntry() {
+            return new MetaSnapshotSaved(servers, Math.max(0, throughIndex - 1), assumptions);
         }
 
         /** Otherwise a server that never reports its log would count as having saved it as soon as it responds. */

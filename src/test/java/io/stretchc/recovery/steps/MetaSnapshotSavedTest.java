@@ -48,6 +48,16 @@ final class MetaSnapshotSavedTest {
                 .isTrue();
     }
 
+    /** That is what a restart saves of a log that has stopped growing. */
+    @Test
+    void theLastEntryCanBeExempted() {
+        MetaSnapshotSaved all = new MetaSnapshotSaved(SERVERS).startingAt(withLog(20, 20));
+
+        assertThat(all.holds(withLog(20, 1))).isFalse();
+        assertThat(all.withoutLastEntry().holds(withLog(20, 1))).isTrue();
+        assertThat(all.withoutLastEntry().holds(withLog(20, 2))).isFalse();
+    }
+
     @Test
     void aPreconditionKeepsTheIndexOfItsPlan() {
         var planned = new MetaSnapshotSaved(SERVERS, 100);

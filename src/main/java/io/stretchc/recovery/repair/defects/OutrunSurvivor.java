@@ -71,14 +71,23 @@ final class OutrunSurvivor extends Defect {
         return Objects.requireNonNull(lifting.action().server());
     }
 
-    /** @param savedLog what the server must have in its Raft snapshot when it is first seen with another ID */
-    private record BeforeRestart(String serverId, Condition savedLog) {}
+    /**
+     * A restart saves only the entries that the server's own log shows as committed, which the last one never is. The
+     * groups with a ban were assigned before the election of the meta leader, which has added an entry since.
+     */
+    private static Condition savedAssignments(ServerName standIn, ClusterSnapshot snapshot) {
+        return new MetaSnapshotSaved(List.of(standIn)).startingAt(snapshot).withoutLastEntry();
+    }
 
     private final class Watch implements Detector {
         private final RepairSite site;
         private final List<Step> liftings;
         private final List<ServerName> calls = new ArrayList<>();
-        private final Map<ServerName, BeforeRestart> awaited = new HashMap<>();
+        private final Map<ServerName, String> idsBeforeRestart = new HashMap<>();
+
+        /** What each stand-in must have in its Raft snapshot when it is first seen with another ID. */
+        private final Map<ServerName, Condition> savedLogs = new HashMap<>();
+
         private final Set<ServerName> recovered = new HashSet<>();
 
         Watch(RepairSite site) {
@@ -99,17 +108,18 @@ final class OutrunSurvivor extends Defect {
             if (!isDue) {
                 return List.of();
             }
+            standIns.forEach(standIn -> savedLogs.putIfAbsent(standIn, savedAssignments(standIn, snapshot)));
             return (recovered.containsAll(standIns) ? findLifting(snapshot) : findRestart(snapshot))
                     .stream().toList();
         }
 
         private void recordRestart(ServerName standIn, ClusterSnapshot snapshot) {
-            BeforeRestart before = awaited.get(standIn);
-            if (before != null
+            String formerId = idsBeforeRestart.get(standIn);
+            if (formerId != null
                     && new MetaCurrent(List.of(standIn)).holds(snapshot)
-                    && !idOf(standIn, snapshot).equals(before.serverId())) {
-                awaited.remove(standIn);
-                if (before.savedLog().holds(snapshot)) {
+                    && !idOf(standIn, snapshot).equals(formerId)) {
+                idsBeforeRestart.remove(standIn);
+                if (Objects.requireNonNull(savedLogs.get(standIn)).holds(snapshot)) {
                     recovered.add(standIn);
                 }
             }
@@ -126,11 +136,7 @@ final class OutrunSurvivor extends Defect {
                     .filter(step -> new QuorumWithout(serverOf(step)).holds(snapshot))
                     .findFirst();
             next.map(OutrunSurvivor::serverOf)
-                    .ifPresent(standIn -> awaited.putIfAbsent(
-                            standIn,
-                            new BeforeRestart(
-                                    idOf(standIn, snapshot),
-                                    new MetaSnapshotSaved(List.of(standIn)).startingAt(snapshot))));
+                    .ifPresent(standIn -> idsBeforeRestart.putIfAbsent(standIn, idOf(standIn, snapshot)));
             return next.map(this::restart);
         }
 
